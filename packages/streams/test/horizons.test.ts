@@ -226,7 +226,7 @@ test("windows wait for the results of a quiet partition, but only for an hour of
     // A pause of all input does not end the wait.
     fixture.sim.clock.jumpWall(8 * HOUR);
     assert.deepEqual(await run(2), ["all0=3", "all1=2"]);
-    for (let step = 0; step < 6; step += 1) {
+    for (let step = 0; step < 7; step += 1) {
       fixture.sim.clock.jumpWall(9 * MINUTE);
       await run(1);
     }
@@ -334,12 +334,12 @@ test("the windows that the end of a backlog closes are emitted in several transa
       value
     );
     await using _ = await startWith(fixture, (stream) =>
-      finalCounts(stream, originMs).mapValuesAsync(slowly, { concurrency: 1, value: text.value }),
+      finalCounts(stream, originMs).mapValuesAsync(slowly, { concurrency: 2, value: text.value }),
     );
 
-    await fixture.sim.clock.after(10 * SECOND);
+    await fixture.sim.clock.after(14 * SECOND);
     assert.ok((await fixture.results()).length >= 5);
-    await fixture.sim.clock.after(35 * SECOND);
+    await fixture.sim.clock.after(16 * SECOND);
     assert.deepEqual(
       await fixture.results(),
       Array.from({ length: 40 }, (_, at) => `k${at}=1`),

@@ -66,7 +66,7 @@ export async function checkLatestKeys(
       (each) => each.partition === partitionOf(bufferOf(each.bytes!), length),
     );
     if (placed.length >= (1 - STRAY_SHARE_MAX) * samples.length)
-      for (const sample of placed) keyChecks.add(sample);
+      for (const sample of placed) keyChecks.add({ ...sample, isCommitted: true });
   }
   keyChecks.checkJoins();
 }

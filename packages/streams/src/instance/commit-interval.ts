@@ -92,6 +92,10 @@ export class CommitInterval {
   }
 }
 
+/** The caches before a `mapValuesAsync` have their own limit. */
 function dirtyCountOf(tasks: readonly RunningTask[]): number {
-  return tasks.flatMap(({ task }) => task.stores).reduce((sum, each) => sum + each.dirtyCount, 0);
+  return tasks
+    .filter(({ task }) => !task.pipeline.hasStateAhead)
+    .flatMap(({ task }) => task.stores)
+    .reduce((sum, each) => sum + each.dirtyCount, 0);
 }

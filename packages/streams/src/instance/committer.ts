@@ -25,7 +25,7 @@ const EARLY_COMMIT_SHARE_MAX = 0.01;
 /** Maximum fraction of time spent on checkpoints, unless memory pressure forces them. */
 const CHECKPOINT_SHARE_MAX = 0.1;
 /** The end of a backlog can close more windows than one transaction has time for. */
-const ADVANCE_MS_MAX = 1_000;
+const ADVANCE_MS_MAX = 3_000;
 /** Buffered records of this size make a commit due. */
 const BUFFER_COMMIT_BYTES = 8 * 1024 * 1024;
 /** Buffered records of this size are sent, even if the commit still waits for calls. */
@@ -207,10 +207,12 @@ export class Committer {
 
   /** Flushes the tasks and commits their offsets. Returns false if none had changed. */
   async #commitOffsets(tasks: readonly RunningTask[]): Promise<boolean> {
-    const flushes = tasks.map((each) =>
-      this.#flushSteps(each, { awaitsCalls: each.task.pipeline.hasStateAhead }),
-    );
-    await this.interval.measureFlush(tasks, () => this.#run(interleave(flushes)));
+    const flush = (some: readonly RunningTask[], awaitsCalls: boolean): Promise<void> =>
+      this.#run(interleave(some.map((each) => this.#flushSteps(each, { awaitsCalls }))));
+    const awaiting = tasks.filter(({ task }) => task.pipeline.hasStateAhead);
+    const others = tasks.filter(({ task }) => !task.pipeline.hasStateAhead);
+    await this.interval.measureFlush(others, () => flush(others, false));
+    await flush(awaiting, true);
     await this.#advance(tasks);
 
     const changed = tasks
@@ -260,7 +262,7 @@ export class Committer {
 
   /** Advances the horizons of the tasks that need no flush. The others advance in their commit. */
   async advanceHorizons(tasks: readonly RunningTask[]): Promise<void> {
-    const ready = tasks.filter((running) => isFlushed(running) && running.horizons.canAdvance);
+    const ready = tasks.filter((running) => running.isFlushed && running.horizons.canAdvance);
     if (ready.length > 0) await this.#advance(ready);
     if (this.#parts.host.settings.isExactlyOnce) return;
 
@@ -316,10 +318,6 @@ function canCommitEarly(running: RunningTask): boolean {
   if (stores.some(({ options }) => options.spec.logging === false)) return false;
   if (pipeline.hasStateAhead && (running.hasDirtyCache || !pipeline.isIdle)) return false;
   return running.needsCommit && (running.hasIdleFlush || !running.hasBacklog);
-}
-
-function isFlushed({ hasDirtyCache, task: { pipeline } }: RunningTask): boolean {
-  return !hasDirtyCache && (pipeline.hasStateAhead ? pipeline.isIdle : !pipeline.last.isBusy);
 }
 
 function holdsFullReadAhead(running: RunningTask): boolean {

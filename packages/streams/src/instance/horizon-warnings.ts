@@ -1,4 +1,4 @@
-import { QUIET_WAIT_MS } from "../task/hold-limit.ts";
+import { QUIET_WAIT_MS } from "../task/holds.ts";
 import { partitionName } from "./group-tasks.ts";
 import type { InstanceParts } from "./instance-parts.ts";
 import type { RunningTask } from "./running-task.ts";

@@ -63,7 +63,8 @@ export class RecordCollector {
     this.#kafka = kafka;
     this.#settings = settings;
 
-    const { compressionType = "none" } = { ...kafka.defaults.producer, ...settings.producer };
+    const compressionType =
+      settings.producer.compressionType ?? kafka.defaults.producer?.compressionType ?? "none";
     this.#sizeLimits = new SizeLimits({ isCompressed: compressionType !== "none" });
     this.#transactionTimeoutMs = transactionTimeoutMs;
   }

@@ -1,7 +1,8 @@
 import type { TopicPartition } from "@naru/client";
 import type { Horizon } from "../state/horizon.ts";
 import type { WaitingSteps } from "../state/steps.ts";
-import { NOT_QUIET, type HoldLimit } from "../task/hold-limit.ts";
+import { NOT_QUIET } from "../task/holds.ts";
+import type { HoldCause } from "../task/task-horizons.ts";
 import type { Task } from "../task/task.ts";
 import { combinedProgress, withBacklogTime, type Progress } from "./input-progress.ts";
 import type { InstanceParts } from "./instance-parts.ts";
@@ -49,9 +50,7 @@ export class RunningHorizons {
       .map(([topic, sinks]) => [topic, sinks.filter(isOwn)] as const)
       .filter(([, sinks]) => sinks.length > 0);
     this.isWriter = this.#outputs.length > 0;
-    task.horizons.hasOrderedInput =
-      task.subTopology.sources.every(({ isInternal }) => isInternal !== true) &&
-      [...task.queues.keys()].every((topic) => this.#isExternal(topic));
+    task.horizons.writtenTopics = parts.layout.flow.sinks;
   }
 
   /** The progress of all inputs together. */
@@ -60,7 +59,7 @@ export class RunningHorizons {
   }
 
   /** The hold that limits a horizon, if any. */
-  get holdCause(): HoldLimit["cause"] {
+  get holdCause(): HoldCause | undefined {
     const { horizons } = this.#task;
     return horizons.all.map((each) => horizons.causeOf(each)).find((each) => each !== undefined);
   }

@@ -91,6 +91,12 @@ export class RunningTask {
     return this.task.stores.some(({ dirtyBytes }) => dirtyBytes > 0);
   }
 
+  /** Whether every record that has changed state has also passed the caches and the calls. */
+  get isFlushed(): boolean {
+    const { hasStateAhead, isIdle, last } = this.task.pipeline;
+    return !this.hasDirtyCache && (hasStateAhead ? isIdle : !last.isBusy);
+  }
+
   /** Whether a record was completed since the last commit. */
   get hasAdvanced(): boolean {
     return this.#inputs.some((input) => this.#nextOffset(input) !== input.committedOffset);

@@ -1,4 +1,5 @@
 import { isTooLarge } from "@naru/client/parts";
+import { varintBytes } from "@naru/protocol";
 import type { OutputRecord } from "../stream-record.ts";
 
 /** A limit is forgotten after this time, because an operator may have raised it. */
@@ -40,8 +41,10 @@ export class SizeLimits {
   }
 }
 
-/** The key and value must be serialized. */
+/** Includes the length prefixes. The key and value must be serialized. */
 function sizeOf({ key, value, headers }: OutputRecord): number {
   const parts = [key, value, ...(headers ?? []).flat()] as (string | Uint8Array | null)[];
-  return parts.reduce((sum, part) => sum + Buffer.byteLength(part ?? ""), 0);
+  return parts
+    .map((part) => Buffer.byteLength(part ?? ""))
+    .reduce((sum, bytes) => sum + varintBytes(bytes) + bytes, varintBytes(headers?.length ?? 0));
 }

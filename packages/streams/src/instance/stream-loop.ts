@@ -164,9 +164,9 @@ export class StreamLoop {
       : Math.min(2 * this.#waitingPollMs, WAITING_POLL_MS_MAX);
     await this.#parts.timeSlicer.pause();
     const hasWork = tasks.some(
-      ({ hasQueued, horizons, task: { pipeline } }) =>
+      ({ hasQueued, horizons, isFlushed, task: { pipeline } }) =>
         pipeline.canStep ||
-        horizons.isUnfinished ||
+        (horizons.isUnfinished && isFlushed) ||
         (hasProcessed && hasQueued && pipeline.acceptsInput),
     );
     await this.#poll(hasWork ? 0 : this.#pollMs(tasks));

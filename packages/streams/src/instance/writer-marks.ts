@@ -4,7 +4,7 @@
  */
 import type { OffsetToCommit } from "@naru/client";
 import { horizonMarksOf, type TaskOffsetMetadata } from "../state/task-offset-metadata.ts";
-import type { Hold } from "../task/hold-limit.ts";
+import type { Hold } from "../task/holds.ts";
 
 /** The value of both marks of an operator that holds nothing. */
 const NOTHING_HELD = Number.MAX_SAFE_INTEGER;

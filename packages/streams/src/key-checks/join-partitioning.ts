@@ -25,6 +25,8 @@ export interface SampledKey {
   readonly key: unknown;
   /** The key as its producer serialized it. Unknown for a stored row. */
   readonly bytes?: Bytes;
+  /** A committed record is not read again, so it does not count if it is misplaced. */
+  readonly isCommitted?: true;
 }
 
 /** A source topic that is not co-partitioned with another topic of its join. */
@@ -87,6 +89,7 @@ export class JoinPartitioning {
       this.#internal?.sink.partitioner?.(this.#internal.topic, key, null, partitionCount) ??
       partitionOf(bufferOf(lookupBytes), partitionCount);
 
+    if (partition !== expected && sample.isCommitted === true) return;
     topicSample.add({ key: lookupBytes, partition, isExpected: partition === expected });
     if (partition === expected) return;
 

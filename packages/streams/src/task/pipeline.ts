@@ -97,6 +97,12 @@ export class Pipeline {
     }
   }
 
+  /** Runs the work from `Stage.runNext`. Waits for free call slots, but not for results. */
+  runDueWork(): WaitingSteps {
+    const stages = this.hasStateAhead ? this.stages : [this.last];
+    return this.#stepUntil(() => stages.every(({ isBusy }) => !isBusy));
+  }
+
   *flushStore(store: Store): WaitingSteps {
     const stage = this.stages.find(({ stores }) => stores.has(store))!;
     yield* this.#stepUntil(() => !stage.isBusy);

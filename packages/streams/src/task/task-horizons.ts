@@ -1,7 +1,8 @@
 import type { Horizon } from "../state/horizon.ts";
 import type { TaskOffsetMetadata } from "../state/task-offset-metadata.ts";
+import type { StreamRecord } from "../stream-record.ts";
 import { parentsOf, topicsOf } from "../topology/plan.ts";
-import { HoldLimit, NOT_QUIET, type Hold } from "./hold-limit.ts";
+import { limitOf, NOT_QUIET, QUIET_WAIT_MS, type Hold } from "./holds.ts";
 import type { Pipeline } from "./pipeline.ts";
 import type { TaskHost } from "./task-host.ts";
 
@@ -18,6 +19,12 @@ export interface Completeness {
   readonly holds: readonly Hold[];
 }
 
+/** The hold that limits a horizon, and whether other input has passed its release time. */
+export interface HoldCause {
+  readonly hold: Hold;
+  readonly isOverdue: boolean;
+}
+
 type AdvanceSteps = Generator<Promise<void> | void, boolean>;
 
 interface AdvanceOptions {
@@ -29,14 +36,17 @@ interface AdvanceOptions {
 
 /** The horizons of one task, which follow the completeness of its input. */
 export class TaskHorizons {
-  /** Whether the task reads only source topics, whose records are in time order. */
-  hasOrderedInput = false;
+  /** The topics that the application writes itself, which are not in time order in a backlog. */
+  writtenTopics: Pick<ReadonlySet<string>, "has"> = new Set();
   readonly #host: TaskHost;
   readonly #pipeline: Pipeline;
   readonly #marks: TaskOffsetMetadata;
   /** In topological order, so that the horizon of `suppress` never passes its aggregate's. */
-  readonly #ofStores = new Map<Horizon, HoldLimit>();
+  readonly #ofStores = new Set<Horizon>();
+  readonly #causes = new Map<Horizon, HoldCause | undefined>();
   #ofPunctuators: Horizon | undefined;
+  /** The topics above the punctuators. Empty unless all are in time order. */
+  #orderedTopics: readonly string[] | undefined;
 
   constructor(host: TaskHost, pipeline: Pipeline, marks: TaskOffsetMetadata) {
     this.#host = host;
@@ -47,14 +57,14 @@ export class TaskHorizons {
   /** Punctuators come first, because they may emit records that downstream windows need. */
   get all(): Horizon[] {
     return this.#ofPunctuators === undefined
-      ? [...this.#ofStores.keys()]
-      : [this.#ofPunctuators, ...this.#ofStores.keys()];
+      ? [...this.#ofStores]
+      : [this.#ofPunctuators, ...this.#ofStores];
   }
 
   ofStore(store: string, node: string): Horizon {
     const horizon = this.#marks.horizon(store);
     horizon.nodes.add(node);
-    this.#ofStores.getOrInsert(horizon, new HoldLimit());
+    this.#ofStores.add(horizon);
     return horizon;
   }
 
@@ -62,16 +72,23 @@ export class TaskHorizons {
   addPunctuator(node: string): void {
     this.#ofPunctuators ??= this.#limitPunctuators();
     this.#ofPunctuators.nodes.add(node);
+    this.#orderedTopics = undefined;
   }
 
-  /**
-   * Called before a record is processed. On ordered input, punctuators run between the same records
-   * as in Java, because processors depend on that to expire their rows.
-   */
-  onRecord(timestamp: number): void {
+  /** Called before a record advances the task's stream time. */
+  onRecord({ timestamp, origin }: StreamRecord): void {
+    const { streamTime } = this.#pipeline.first;
+    if (timestamp > streamTime + QUIET_WAIT_MS && this.#ofStores.size > 0) {
+      this.#marks.horizonMark("pause start").value = streamTime;
+      this.#marks.horizonMark("pause end").value = timestamp;
+    }
+
+    // On ordered input, punctuators run between the same records as in Java, because processors
+    // depend on that to expire their rows.
     const horizon = this.#ofPunctuators;
-    if (horizon === undefined || !this.hasOrderedInput || timestamp <= horizon.time) return;
-    if (timestamp <= this.#host.nowMs()) horizon.advanceTo(timestamp);
+    if (horizon === undefined || timestamp <= horizon.time) return;
+    if (this.#isOrdered(horizon, origin!.topic) && timestamp <= this.#host.nowMs())
+      horizon.advanceTo(timestamp);
   }
 
   /**
@@ -89,8 +106,8 @@ export class TaskHorizons {
   }
 
   /** Returns the hold that limited a horizon at its last advance, if any. */
-  causeOf(horizon: Horizon): HoldLimit["cause"] {
-    return this.#ofStores.get(horizon)?.cause;
+  causeOf(horizon: Horizon): HoldCause | undefined {
+    return this.#causes.get(horizon);
   }
 
   /** Returns a hold for each operator upstream of these nodes, or undefined if it holds nothing. */
@@ -99,7 +116,7 @@ export class TaskHorizons {
     const parents = [...nodes].flatMap((name) => parentsOf(plan.nodes.get(name)!));
     const above = plan.nodesAbove(parents);
 
-    return [...this.#ofStores.keys()]
+    return [...this.#ofStores]
       .filter(
         (each) => each.follower !== undefined && above.some(({ name }) => each.nodes.has(name)),
       )
@@ -117,32 +134,54 @@ export class TaskHorizons {
         ? Infinity
         : Math.max(STEP_MS_MIN, (dueTo - follower.nextTime()) / STEP_COUNT);
 
-    while (horizon.time < dueTo && follower.nextTime() <= dueTo) {
-      if (!options.hasTime()) return false;
+    const isDue = (): boolean => horizon.time < dueTo && follower.nextTime() <= dueTo;
+    if (!isDue()) return true;
+
+    while (isDue() && options.hasTime()) {
       const from = Math.max(horizon.time, follower.nextTime());
       horizon.advanceTo(Math.min(dueTo, Math.floor(from + stepMs)));
       options.onAdvanced();
       follower.release();
-      yield* this.#pipeline.flush({ awaitsCalls: this.#pipeline.hasStateAhead });
+      yield* this.#pipeline.runDueWork();
     }
-    return true;
+    yield* this.#pipeline.flush({ awaitsCalls: this.#pipeline.hasStateAhead });
+    return !isDue();
   }
 
   #targetOf(horizon: Horizon, inputs: ReadonlyMap<string, Completeness>): number {
-    const { plan, settings } = this.#host;
-    const topics = topicsOf(settings.applicationId, plan.sourcesAbove([...horizon.nodes]));
     // A task lacks the topics that have fewer partitions than its number.
-    const relevant = topics.flatMap((topic) => inputs.get(topic) ?? []);
+    const relevant = this.#topicsAbove(horizon).flatMap((topic) => inputs.get(topic) ?? []);
     const time = Math.min(Math.floor(this.#host.nowMs()), ...relevant.map((input) => input.time));
-
     // Punctuators drop nothing, so they need not wait for the results that are held upstream.
-    const holdLimit = this.#ofStores.get(horizon);
-    if (holdLimit === undefined) return time;
+    if (horizon === this.#ofPunctuators) return time;
 
     const holds = [...this.holdsAbove(horizon.nodes), ...relevant.flatMap((input) => input.holds)]
       .filter((hold) => hold !== undefined)
       .filter(({ releaseTime }) => releaseTime > horizon.time);
-    return Math.min(time, holdLimit.update(holds, Math.min(time, horizon.highestTimestamp)));
+    const reached = Math.min(time, this.#pipeline.first.streamTime);
+    const pause = {
+      start: this.#marks.horizonMark("pause start").value,
+      end: this.#marks.horizonMark("pause end").value,
+    };
+    const limits = holds.map((hold) => limitOf(hold, reached, pause));
+    const limit = limits.reduce((a, b) => Math.min(a, b), time);
+
+    const hold = limit < reached ? holds[limits.indexOf(limit)] : undefined;
+    this.#causes.set(horizon, hold && { hold, isOverdue: hold.releaseTime <= reached });
+    return limit;
+  }
+
+  #isOrdered(horizon: Horizon, topic: string): boolean {
+    if (this.#orderedTopics === undefined) {
+      const topics = this.#topicsAbove(horizon);
+      this.#orderedTopics = topics.some((each) => this.writtenTopics.has(each)) ? [] : topics;
+    }
+    return this.#orderedTopics.includes(topic);
+  }
+
+  #topicsAbove({ nodes }: Horizon): string[] {
+    const { plan, settings } = this.#host;
+    return topicsOf(settings.applicationId, plan.sourcesAbove([...nodes]));
   }
 
   #limitPunctuators(): Horizon {

@@ -87,8 +87,8 @@ export class Task {
 
     if (first !== last) queue.markInFlight();
     const record = queue.take();
+    this.horizons.onRecord(record);
     first.streamTime = Math.max(first.streamTime, record.timestamp);
-    this.horizons.onRecord(record.timestamp);
     this.#host.metrics["process-total"] += 1;
     queue.forward(record);
     this.#finishRecord(queue);
