@@ -59,8 +59,10 @@ await producer.send([
 ]);
 
 const consumer = kafka.consumer({ topics: [totals] });
-await consumer.forEach(({ key, value, offset }) => {
+let count = 0;
+await consumer.forEach(({ key, value }) => {
   console.log(`Total of ${key}: ${value} cents`);
-  if (offset === 1) consumer.stop();
+  count += 1;
+  if (count === 2) consumer.stop();
 });
 console.log(...(await firstAlert));

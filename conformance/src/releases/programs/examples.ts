@@ -12,6 +12,8 @@ interface Example {
   readonly args?: readonly string[];
   /** Whether the example installs the drop-in as `kafkajs`, and takes a broker's address. */
   readonly usesDropIn?: boolean;
+  /** A shorter time limit, for an example that is expected to hang. */
+  readonly limitMs?: number;
   /** Part of the output of a successful run. */
   readonly expectedOutput: RegExp;
 }
@@ -31,7 +33,10 @@ const examples: Readonly<Record<string, Example>> = {
   "postgres-outbox": { expectedOutput: /Invoices: tea, book\./ },
   "postgres-sink": { expectedOutput: /"cents":450[^]*Dead letter for tea/ },
   "schema-evolution": { expectedOutput: /9007199254740993: 19.99 USD[^]*25000.00 KRW/ },
-  "typed-orders": { expectedOutput: /Total of c-1: 1200 cents\nNot billed: piano/ },
+  "typed-orders": {
+    limitMs: 30_000,
+    expectedOutput: /Total of c-1: 1200 cents\nNot billed: piano/,
+  },
 };
 
 /** Copies the examples of a release into the project. */
@@ -56,7 +61,8 @@ async function runExample(directory: string, project: Project): Promise<void> {
   const example = examples[path.basename(directory)];
   assert.ok(example, `Add the expected output of ${directory} to ${import.meta.filename}.`);
   const { usesDropIn = false, args = usesDropIn ? [project.bootstrap] : [] } = example;
-  const options = { ...project, cwd: path.join(project.cwd, directory) };
+  const { limitMs = project.limitMs } = example;
+  const options = { ...project, limitMs, cwd: path.join(project.cwd, directory) };
 
   if (usesDropIn) {
     const dropIn = `kafkajs@file:${await packedTarball("@naru/kafkajs")}`;

@@ -10,4 +10,6 @@ export const expectedBreaks: Readonly<Record<string, string>> = {
   "docs/guides/consume.md": FOR_EACH,
   "docs/guides/from-node-rdkafka.md": FOR_EACH,
   "docs/guides/partitioners.md": "Do not expect `roundRobin` to start at partition 0.",
+  "examples/typed-orders":
+    "Do not wait for a particular offset in the output of a streams application.",
 };
