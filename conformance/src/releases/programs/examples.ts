@@ -12,11 +12,14 @@ interface Example {
   readonly args?: readonly string[];
   /** Whether the example installs the drop-in as `kafkajs`, and takes a broker's address. */
   readonly usesDropIn?: boolean;
-  /** A shorter time limit, for an example that is expected to hang. */
-  readonly limitMs?: number;
+  /** Runs this file without npm, whose child a time limit would not kill. */
+  readonly hangingFile?: string;
   /** Part of the output of a successful run. */
   readonly expectedOutput: RegExp;
 }
+
+/** The time limit of an example that is expected to hang. */
+const HANG_MS = 20_000;
 
 /** Every example of the last release, by directory. */
 const examples: Readonly<Record<string, Example>> = {
@@ -34,7 +37,7 @@ const examples: Readonly<Record<string, Example>> = {
   "postgres-sink": { expectedOutput: /"cents":450[^]*Dead letter for tea/ },
   "schema-evolution": { expectedOutput: /9007199254740993: 19.99 USD[^]*25000.00 KRW/ },
   "typed-orders": {
-    limitMs: 30_000,
+    hangingFile: "src/main.ts",
     expectedOutput: /Total of c-1: 1200 cents\nNot billed: piano/,
   },
 };
@@ -61,16 +64,16 @@ async function runExample(directory: string, project: Project): Promise<void> {
   const example = examples[path.basename(directory)];
   assert.ok(example, `Add the expected output of ${directory} to ${import.meta.filename}.`);
   const { usesDropIn = false, args = usesDropIn ? [project.bootstrap] : [] } = example;
-  const { limitMs = project.limitMs } = example;
-  const options = { ...project, limitMs, cwd: path.join(project.cwd, directory) };
+  const options = { ...project, cwd: path.join(project.cwd, directory) };
 
   if (usesDropIn) {
     const dropIn = `kafkajs@file:${await packedTarball("@naru/kafkajs")}`;
     await output("npm", ["install", ...npmInstallFlags, dropIn], options);
   }
   await using _broker = usesDropIn ? await startBroker(project) : undefined;
-  assert.match(
-    await output("npm", ["start", "--silent", "--", ...args], options),
-    example.expectedOutput,
-  );
+  const printed =
+    example.hangingFile === undefined
+      ? await output("npm", ["start", "--silent", "--", ...args], options)
+      : await output(process.execPath, [example.hangingFile], { ...options, limitMs: HANG_MS });
+  assert.match(printed, example.expectedOutput);
 }
