@@ -72,6 +72,7 @@ test("a cached session that is deleted leaves a pending delete only if it was fl
 
   store.put(windowAt(600), "unflushed", cause);
   for (const start of [0, 600]) store.put(windowAt(start), null, cause);
+  assert.equal(store.dirtyCount, 1);
   Array.from(store.flush());
 
   assert.equal(store.logged.pendingCount, 1);

@@ -163,8 +163,9 @@ export class Store {
     const { headers, origin } = context;
     this.#writeCount += 1;
     const write = { key, value, timestamp, headers, origin, order: this.#writeCount };
-    if (this.isCached) this.#dirty.put(write);
-    else this.#flush(write);
+    if (!this.isCached) this.#flush(write);
+    else if (value === null && this.#isOnlyCached(key)) this.#dirty.delete(key);
+    else this.#dirty.put(write);
   }
 
   /** Iterates over a range in key order. The store may be written during iteration. */
@@ -274,6 +275,11 @@ export class Store {
       headers,
       changelog: this,
     });
+  }
+
+  /** Such a row of a table needs no cached delete, which each scan would step over. */
+  #isOnlyCached(key: Bytes): boolean {
+    return this.listener !== undefined && this.logged.get(key) === undefined;
   }
 
   /** Scans step over a pending delete, and each record of a session would leave one. */
