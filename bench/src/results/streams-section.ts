@@ -34,10 +34,8 @@ export const streamsThroughput: Section = {
   run: "streams-throughput",
   description: [
     `Each application processes a backlog of JSON records with random keys from ${PARTITION_COUNT} partitions. ` +
-      "All use the default settings of the measured commit. " +
-      "Naru has defaulted to exactly-once processing since 0.11.0, " +
-      "and to at-least-once before, as Kafka Streams does. " +
-      "The commit 88ab430c precedes that change and the horizons of stream time. " +
+      "All use their default settings. At commit 88ab430c, Naru's default was at-least-once, " +
+      "so its figures omit the costs of exactly-once and of waiting for complete input. " +
       `Kafka Streams uses Jackson and a heap of at most ${JAVA_HEAP_MB.toLocaleString("en")} MB. ` +
       "The applications run one after the other, and share the cores with a Naru broker that does not sync. " +
       "A run fails if the final count, sum or number of join results of any key is wrong.\n",

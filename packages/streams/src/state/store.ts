@@ -277,14 +277,9 @@ export class Store {
     });
   }
 
-  /** Such a row of a table needs no cached delete, which each scan would step over. */
+  /** Deleting a table's row that was never flushed needs no entry, which scans would step over. */
   #isOnlyCached(key: Bytes): boolean {
     return this.listener !== undefined && this.logged.get(key) === undefined;
-  }
-
-  /** Scans step over a pending delete, and each record of a session would leave one. */
-  #deleteIfPresent({ key, timestamp }: Write): void {
-    if (this.logged.get(key) !== undefined) this.logged.write({ key, value: null, timestamp });
   }
 
   #flush(write: CachedWrite): void {
@@ -294,13 +289,11 @@ export class Store {
       listener !== undefined && (value === null || listener.sendsOldValues)
         ? this.replacedRow(key)
         : undefined;
-    // Like Java's cache, drop the deletion of a row that was never flushed, or that has expired.
-    if (listener !== undefined && value === null && old === undefined)
-      return this.#deleteIfPresent(write);
-
     this.logged.write({ key, value, timestamp });
+    if (listener === undefined) return this.log(write);
+    // Like Java's cache, do not log or forward the deletion of a row that has expired.
+    if (value === null && old === undefined) return;
     this.log(write);
-    if (listener === undefined) return;
 
     try {
       const change = {
