@@ -1,6 +1,7 @@
 /** Internal exports for the command line and the test helpers. They may change in any version. */
 export { isLoopbackHost } from "./config/listeners.ts";
 export { isCombinedNode, quorumConfigOf } from "./config/combined-node.ts";
+export { replicationFor, replicationSettings } from "./config/replication-defaults.ts";
 export type { ControllerProperties } from "./server/combined-node/controller-properties.ts";
 export type { ControllerLauncher } from "./server/combined-node/open-combined-node.ts";
 export { placeReplicas } from "./controller/place-replicas.ts";

@@ -1,4 +1,5 @@
 import type { TestSecurity } from "@naru/broker";
+import { replicationFor, replicationSettings } from "@naru/broker/tools";
 import type { Logger } from "@naru/runtime";
 import type { TestKitOptions } from "./test-kit.ts";
 
@@ -67,18 +68,10 @@ function findIneffectiveOption(options: ClusterOptions): string | undefined {
 
 /** Returns replication settings for a cluster with this many brokers. */
 export function clusterConfig(brokers: number): Config {
-  const replicas = Math.min(3, brokers);
-  const minIsr = replicas < 3 ? 1 : 2;
   return {
-    "default.replication.factor": replicas,
-    "min.insync.replicas": minIsr,
-    "offsets.topic.replication.factor": replicas,
+    ...Object.fromEntries(replicationSettings(replicationFor(brokers))),
     "offsets.topic.num.partitions": 5,
-    "transaction.state.log.replication.factor": replicas,
-    "transaction.state.log.min.isr": minIsr,
     "transaction.state.log.num.partitions": 5,
-    "share.coordinator.state.topic.replication.factor": replicas,
-    "share.coordinator.state.topic.min.isr": minIsr,
     "share.coordinator.state.topic.num.partitions": 5,
     "naru.share.groups.auto.enable": true,
     "group.initial.rebalance.delay.ms": 0,

@@ -1,4 +1,5 @@
 import type { BrokerConfig } from "./broker-config.ts";
+import { replicationFor, type Replication } from "./replication-defaults.ts";
 
 type QuorumConfig = Pick<
   BrokerConfig,
@@ -73,7 +74,6 @@ export function isCombinedNode(config: QuorumConfig): boolean {
 }
 
 /** Returns the default replication of a cluster of combined nodes. */
-export function defaultReplication(config: QuorumConfig): { factor: number; minIsr: number } {
-  const factor = Math.min(3, controllerAddresses(config).length);
-  return { factor, minIsr: factor - 1 };
+export function defaultReplication(config: QuorumConfig): Replication {
+  return replicationFor(controllerAddresses(config).length);
 }

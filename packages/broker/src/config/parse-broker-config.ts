@@ -23,6 +23,7 @@ import {
 } from "./config-layers.ts";
 import { isListenerKey } from "./listener-config.ts";
 import { resolveListeners, type BrokerListeners, type ListenerProblem } from "./listeners.ts";
+import { FULL_REPLICATION, internalTopicSettings, replicationFor } from "./replication-defaults.ts";
 
 /** A broker's parsed and validated configuration. */
 export interface ParsedBrokerConfig {
@@ -106,19 +107,15 @@ function withNodeId(configured: ReadonlyMap<string, string>): ReadonlyMap<string
 
 /**
  * Applies cluster defaults, such as the replication factors of internal topics, to a broker-only or
- * combined node. A standalone node keeps the default of 1.
+ * combined node. A standalone node keeps the default of 1 until it grows.
  */
 function withRoleDefaults(configured: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
   const quorum = quorumConfigOf((key) => configured.get(key));
   const isCombined = isCombinedNode(quorum);
   if (configured.get("process.roles") !== "broker" && !isCombined) return configured;
-  const { factor, minIsr } = isCombined ? defaultReplication(quorum) : { factor: 3, minIsr: 2 };
+  const replication = isCombined ? defaultReplication(quorum) : replicationFor(FULL_REPLICATION);
   return new Map([
-    ["offsets.topic.replication.factor", String(factor)],
-    ["transaction.state.log.replication.factor", String(factor)],
-    ["transaction.state.log.min.isr", String(minIsr)],
-    ["share.coordinator.state.topic.replication.factor", String(factor)],
-    ["share.coordinator.state.topic.min.isr", String(minIsr)],
+    ...internalTopicSettings(replication),
     ["naru.share.groups.auto.enable", String(isCombined)],
     ...configured,
   ]);

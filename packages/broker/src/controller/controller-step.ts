@@ -16,9 +16,10 @@ export interface ControllerConfig {
   readonly sessionTimeoutMs: number;
   /** `delete.topic.enable` */
   readonly deleteTopicEnable: boolean;
-  /** `num.partitions` and `default.replication.factor`, used if a request omits them. */
+  /** `num.partitions`, used if a request omits the count. */
   readonly defaultPartitions: number;
-  readonly defaultReplicationFactor: number;
+  /** `default.replication.factor`. If it is not set, the factor follows the size of the cluster. */
+  readonly defaultReplicationFactor: number | undefined;
   /** Whether the data directory ignores letter case, as on macOS and Windows by default. */
   readonly isCaseInsensitive?: boolean;
   /** The controller's static configuration, from the file and flags. */

@@ -17,6 +17,7 @@ import type {
 } from "@naru/protocol/messages/create-topics";
 import { describeTopicConfigs } from "../config/describe-configs.ts";
 import { isListed } from "../config/listed-configs.ts";
+import { FULL_REPLICATION, hasGrown } from "../config/replication-defaults.ts";
 import { validateTopicConfigs } from "../config/validate-topic-configs.ts";
 import { configResourceTypes } from "../metadata/configs-image.ts";
 import { deadLettersEnabled } from "../metadata/features-image.ts";
@@ -191,11 +192,23 @@ function assignmentFor(view: ControllerView, topic: TopicDraft): Assignment | Ap
     const message = "Number of partitions was set to an invalid non-positive value.";
     return { error: "INVALID_PARTITIONS", message };
   }
-  const { defaultReplicationFactor } = view.config;
-  return automaticAssignment(view, {
-    partitions: partitionCount(view, topic),
-    replicationFactor: replicationFactor === -1 ? defaultReplicationFactor : replicationFactor,
-  });
+  const partitions = partitionCount(view, topic);
+  return replicationFactor === -1
+    ? defaultAssignment(view, partitions)
+    : automaticAssignment(view, { partitions, replicationFactor });
+}
+
+function defaultAssignment(view: ControllerView, partitions: number): Assignment | ApiError {
+  const { brokers } = view.image;
+  const replicationFactor =
+    view.config.defaultReplicationFactor ?? (hasGrown(brokers) ? FULL_REPLICATION : 1);
+  const assignment = automaticAssignment(view, { partitions, replicationFactor });
+  if (!("error" in assignment) || replicationFactor === 1) return assignment;
+
+  const advice =
+    `The controller's default.replication.factor is ${replicationFactor}. Start more brokers, ` +
+    "lower that setting, or specify a replication factor for the topic.";
+  return { ...assignment, message: `${assignment.message} ${advice}` };
 }
 
 function manualAssignment({ image }: ControllerView, topic: TopicDraft): Assignment | ApiError {

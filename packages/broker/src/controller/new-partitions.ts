@@ -23,8 +23,9 @@ export function automaticAssignment(
   placement: Placement,
 ): Assignment | ApiError {
   const { replicationFactor } = placement;
+  // A broker that has finished its shutdown is fenced, and receives replicas as it does in Kafka.
   const usable = [...view.image.brokers.values()].filter(
-    (broker) => !broker.inControlledShutdown && !isCordoned(broker),
+    (broker) => (broker.fenced || !broker.inControlledShutdown) && !isCordoned(broker),
   );
   const placed = placeReplicas(placement, usable, view.random);
   const reason =

@@ -49,10 +49,19 @@ export function placeReplicas(
     const others = [...unfenced.slice(from + 1), ...unfenced.slice(0, from)];
     const shift = others.length === 0 ? 0 : round % others.length;
     const candidates = [...others.slice(shift), ...others.slice(0, shift), ...fenced];
-    return pickAcrossRacks(unfenced[from]!, candidates, replicationFactor).map(
-      (broker) => broker.id,
-    );
+    return pickAcrossRacks([unfenced[from]!], candidates, replicationFactor);
   });
+}
+
+/** Extends a replica list to `count` brokers. Different rotations spread the new replicas. */
+export function addReplicas(
+  current: readonly Candidate[],
+  usable: readonly Candidate[],
+  { count, rotation }: { readonly count: number; readonly rotation: number },
+): number[] {
+  const others = rackOrder(usable.filter(({ id }) => current.every((each) => each.id !== id)));
+  const shift = rotation % Math.max(1, others.length);
+  return pickAcrossRacks(current, [...others.slice(shift), ...others.slice(0, shift)], count);
 }
 
 /** A broker that can receive new replicas. */
@@ -81,12 +90,12 @@ function rackOrder(brokers: readonly Candidate[]): Candidate[] {
 
 /** Picks `count` replicas, starting with `first` and preferring racks that have no replica yet. */
 function pickAcrossRacks(
-  first: Candidate,
+  first: readonly Candidate[],
   candidates: readonly Candidate[],
   count: number,
-): Candidate[] {
-  const chosen = [first];
-  const racks = new Set([first.rack]);
+): number[] {
+  const chosen = [...first];
+  const racks = new Set(first.map(({ rack }) => rack));
   const skipped: Candidate[] = [];
   for (const candidate of candidates) {
     if (chosen.length === count) break;
@@ -96,5 +105,5 @@ function pickAcrossRacks(
       chosen.push(candidate);
     }
   }
-  return [...chosen, ...skipped.slice(0, count - chosen.length)];
+  return [...chosen, ...skipped.slice(0, count - chosen.length)].map(({ id }) => id);
 }

@@ -20,6 +20,7 @@ import { advertisedListeners, type AdvertisedListener } from "./advertised-liste
 import { BrokerLifecycle } from "./broker-lifecycle.ts";
 import { BrokerServices } from "./broker-services.ts";
 import type { Broker } from "./broker.ts";
+import { ClusterGrowth } from "./cluster-growth.ts";
 import { openCombinedNode, type ControllerLauncher } from "./combined-node/open-combined-node.ts";
 import { closeCoordinators, createCoordinators, type Coordinators } from "./coordinators.ts";
 import type { DataDirectory, FoundPartition } from "./data-directory/data-directory.ts";
@@ -110,6 +111,7 @@ export class BrokerStartup {
     await publisher.whenPublished(data.controller.image.offset);
     this.#throwIfFailed();
     publisher.onPublished((delta) => lifecycle.onMetadataUpdate(delta));
+    ClusterGrowth.watch(publisher, { logger: this.#options.logger, controller, configs });
 
     server.open();
     const housekeeping = this.#startHousekeeping(data, state);

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ConfigsImage, configResourceTypes, replayConfig } from "../metadata/configs-image.ts";
 import type { ConfigResource } from "../metadata/configs-image.ts";
+import { emptyImage } from "../metadata/metadata-image.ts";
 import { ClusterConfigs } from "./cluster-configs.ts";
 
 const { BROKER, GROUP } = configResourceTypes;
@@ -15,7 +16,7 @@ test("a group's config overrides the broker default, and both can change dynamic
   const configs = new ClusterConfigs({
     staticConfig: new Map(),
     nodeId: 1,
-    image: ConfigsImage.none,
+    image: emptyImage,
   });
   const intervals = (): number[] =>
     ["plain", "special"].map((group) => configs.consumerGroup(group).heartbeatIntervalMs);
@@ -24,11 +25,11 @@ test("a group's config overrides the broker default, and both can change dynamic
 
   const special = { type: GROUP, name: "special" };
   let image = set(ConfigsImage.none, special, "consumer.heartbeat.interval.ms", "6000");
-  configs.updateImage(image);
+  configs.updateImage({ ...emptyImage, configs: image });
   assert.deepEqual(intervals(), [5_000, 6_000]);
 
   const all = { type: BROKER, name: "" };
   image = set(image, all, "group.consumer.heartbeat.interval.ms", "7000");
-  configs.updateImage(image);
+  configs.updateImage({ ...emptyImage, configs: image });
   assert.deepEqual(intervals(), [7_000, 6_000]);
 });

@@ -1,8 +1,10 @@
 import type { ConsumerGroupConfig } from "../coordinator/group/group-config.ts";
 import { resolveBrokerConfig, type BrokerConfig } from "../config/broker-config.ts";
-import type { BrokerConfigLayers, ConfigTexts } from "../config/config-layers.ts";
+import { hasRemoteController } from "../config/config-checks.ts";
+import { emptyLayers, type BrokerConfigLayers, type ConfigTexts } from "../config/config-layers.ts";
 import { describeDynamicOverrides } from "../config/dynamic-overrides.ts";
 import { effectiveGroupConfig } from "../config/group-config.ts";
+import { hasGrown, withGrownDefaults } from "../config/replication-defaults.ts";
 import { effectiveShareGroupConfig, type ShareGroupConfig } from "../config/share-group-config.ts";
 import { effectiveTopicConfig, type TopicConfig } from "../config/topic-config.ts";
 import {
@@ -11,6 +13,9 @@ import {
   type ConfigValues,
   type ConfigsImage,
 } from "../metadata/configs-image.ts";
+import type { MetadataImage } from "../metadata/metadata-image.ts";
+
+type Image = Pick<MetadataImage, "configs" | "brokers">;
 
 /**
  * The broker's effective configuration: its static settings, overridden by the dynamic
@@ -18,8 +23,10 @@ import {
  */
 export class ClusterConfigs {
   readonly #staticConfig: ConfigTexts;
+  readonly #isStandalone: boolean;
   readonly #brokerName: string;
   #image: ConfigsImage;
+  #hasGrown: boolean;
   #layers: BrokerConfigLayers;
   #broker: BrokerConfig;
   /**
@@ -31,11 +38,15 @@ export class ClusterConfigs {
   /** Cached in the same way, because every throttled fetch needs the topic config. */
   #topics = new WeakMap<ConfigValues, TopicConfig>();
 
-  constructor(options: { staticConfig: ConfigTexts; nodeId: number; image: ConfigsImage }) {
+  constructor(options: { staticConfig: ConfigTexts; nodeId: number; image: Image }) {
     this.#staticConfig = options.staticConfig;
+    this.#isStandalone = !hasRemoteController(
+      resolveBrokerConfig({ ...emptyLayers, staticConfig: options.staticConfig }),
+    );
     this.#brokerName = String(options.nodeId);
-    this.#image = options.image;
-    this.#layers = this.#layersOf(options.image);
+    this.#image = options.image.configs;
+    this.#hasGrown = this.#isStandalone && hasGrown(options.image.brokers);
+    this.#layers = this.#layersOf(this.#image);
     this.#broker = resolveBrokerConfig(this.#layers);
   }
 
@@ -47,10 +58,12 @@ export class ClusterConfigs {
     return this.#broker;
   }
 
-  updateImage(image: ConfigsImage): void {
-    if (image === this.#image) return;
-    this.#image = image;
-    this.#layers = this.#layersOf(image);
+  updateImage({ configs, brokers }: Image): void {
+    const isGrown = this.#isStandalone && hasGrown(brokers);
+    if (configs === this.#image && isGrown === this.#hasGrown) return;
+    this.#image = configs;
+    this.#hasGrown = isGrown;
+    this.#layers = this.#layersOf(configs);
     this.#broker = resolveBrokerConfig(this.#layers);
     this.#consumerGroups = new WeakMap();
     this.#shareGroups = new WeakMap();
@@ -114,7 +127,7 @@ export class ClusterConfigs {
 
   #layersOf(image: ConfigsImage): BrokerConfigLayers {
     return {
-      staticConfig: this.#staticConfig,
+      staticConfig: this.#hasGrown ? withGrownDefaults(this.#staticConfig) : this.#staticConfig,
       clusterDefault: configValuesOf(image, configResourceTypes.BROKER, ""),
       broker: configValuesOf(image, configResourceTypes.BROKER, this.#brokerName),
     };

@@ -58,7 +58,7 @@ export function createLocalState(options: LocalStateOptions): LocalState {
   const { clock } = runtime;
 
   const { staticConfig } = settings.layers;
-  const configs = new ClusterConfigs({ staticConfig, nodeId, image: controller.image.configs });
+  const configs = new ClusterConfigs({ staticConfig, nodeId, image: controller.image });
   const onUnwritable = (replica: ReplicaId, reason: string): void => {
     options.metrics?.storage.markUnwritable();
     replication.offline.resign(replica, reason);

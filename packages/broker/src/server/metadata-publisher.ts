@@ -175,7 +175,7 @@ export class MetadataPublisher {
 
   async #apply(delta: MetadataDelta): Promise<void> {
     const { configs, fetchers, logs, replicas, nodeId } = this.#options;
-    configs.updateImage(delta.image.configs);
+    configs.updateImage(delta.image);
     for (const topic of delta.topics.deleted) {
       for (const partition of topic.partitions.keys()) this.#remove(idOf({ topic, partition }));
     }

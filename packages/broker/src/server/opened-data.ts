@@ -204,7 +204,9 @@ async function startEmbeddedController(
       sessionTimeoutMs: config.brokerSessionTimeoutMs,
       deleteTopicEnable: config.deleteTopicEnable,
       defaultPartitions: config.numPartitions,
-      defaultReplicationFactor: config.defaultReplicationFactor,
+      defaultReplicationFactor: layers.staticConfig.has("default.replication.factor")
+        ? config.defaultReplicationFactor
+        : undefined,
       isCaseInsensitive: runtime.disk.stat(`${directory.path}/META.PROPERTIES`) !== undefined,
       staticConfigs: layers.staticConfig,
     },

@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import type { Broker } from "@naru/broker";
+import { replicationFor, replicationSettings } from "@naru/broker/tools";
 import { ConfigError, wrongValue, type ConfigEntry } from "@naru/config";
 import { NaruProcess } from "../local-cluster/naru-process.ts";
 import { withRegistry } from "../schema-registry/registry-thread.ts";
@@ -238,16 +239,8 @@ async function watchUntilStopped(
 
 /** Returns replication defaults: 3 replicas with min ISR 2, or fewer for a smaller cluster. */
 function replicaSettings(brokers: number): string[] {
-  const replicas = Math.min(3, brokers);
-  const inSync = replicas < 3 ? 1 : 2;
   return [
-    `default.replication.factor=${replicas}`,
-    `min.insync.replicas=${inSync}`,
-    `offsets.topic.replication.factor=${replicas}`,
-    `transaction.state.log.replication.factor=${replicas}`,
-    `transaction.state.log.min.isr=${inSync}`,
-    `share.coordinator.state.topic.replication.factor=${replicas}`,
-    `share.coordinator.state.topic.min.isr=${inSync}`,
+    ...replicationSettings(replicationFor(brokers)).map((entry) => entry.join("=")),
     "naru.share.groups.auto.enable=true",
   ];
 }

@@ -18,7 +18,7 @@ export async function expiredTopics(
   image: MetadataImage,
 ): Promise<string[]> {
   const { nodeId } = readMetaProperties(disk, path);
-  const configs = new ClusterConfigs({ staticConfig: new Map(), nodeId, image: image.configs });
+  const configs = new ClusterConfigs({ staticConfig: new Map(), nodeId, image });
 
   const expired = new Set<string>();
   for (const { name, partitions } of image.topics.all()) {
