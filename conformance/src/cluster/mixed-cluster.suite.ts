@@ -38,7 +38,7 @@ export const mixedCluster: Suite = {
   async run({ check }) {
     await using controller = await startController({
       port: await freePort(),
-      config: { "node.id": 100 },
+      config: { "node.id": 100, "default.replication.factor": 1 },
     });
     const settings = {
       ...coordinatorSettings,

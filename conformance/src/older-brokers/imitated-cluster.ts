@@ -53,7 +53,7 @@ export class ImitatedCluster implements AsyncDisposable {
     const cluster = new ImitatedCluster();
     cluster.#directory = directory;
     cluster.#controllerPort = await freePort();
-    const config = { ...naruSettings, "node.id": 100 };
+    const config = { ...naruSettings, "node.id": 100, "default.replication.factor": 1 };
     const address = { host: "127.0.0.1", port: cluster.#controllerPort };
     cluster.#stack.use(await startController({ ...address, config, logger: silentLogger }));
 

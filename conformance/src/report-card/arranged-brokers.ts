@@ -185,7 +185,12 @@ export class ArrangedBrokers implements AsyncDisposable {
   #roleOf(nodeId: number, controller: string): Settings {
     const { nodeIds, listeners } = this.#layout;
     if (nodeId === CONTROLLER_ID) {
-      return { "process.roles": "controller", listeners: `CONTROLLER://${controller}` };
+      return {
+        "process.roles": "controller",
+        listeners: `CONTROLLER://${controller}`,
+        // The suites expect Kafka's default.
+        "default.replication.factor": 1,
+      };
     }
     const all = Object.entries<Listener>({ NODES: {}, ...listeners });
     const portOf = (name: string): number => this.#ports.get(`${name} ${nodeId}`)!;

@@ -190,7 +190,12 @@ export class MixedNodes implements AsyncDisposable {
             .join(),
         };
     const role = controllerIds.includes(id)
-      ? { "process.roles": "controller", listeners: `CONTROLLER://${this.address(id)}` }
+      ? {
+          "process.roles": "controller",
+          listeners: `CONTROLLER://${this.address(id)}`,
+          // Both kinds of controller get Kafka's default.
+          "default.replication.factor": 1,
+        }
       : {
           "process.roles": "broker",
           listeners: `PLAINTEXT://${this.address(id)}`,

@@ -197,7 +197,7 @@ test("a dedicated controller reports fenced brokers and offline partitions", asy
   });
   assert.equal(broker.metricsUrl, undefined);
   await using kafka = new Kafka(broker.clientOptions());
-  await kafka.admin().createTopic({ name: "orders", numPartitions: 2 });
+  await kafka.admin().createTopic({ name: "orders", numPartitions: 2, replicationFactor: 1 });
   await broker.close();
   await assertMetrics(controller, {
     naru_ready: 1,

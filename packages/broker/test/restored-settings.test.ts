@@ -39,7 +39,10 @@ async function loseController(config: Record<string, string | number | boolean>)
   };
   const broker = await runtime.run(startBroker({ runtime, dataDir: "/broker", config: remote }));
   await stopFirst();
-  const stop = await start({ dataDir: "/old", config });
+  const stop = await start({
+    dataDir: "/old",
+    config: { ...config, "default.replication.factor": 1 },
+  });
   const admin = new Kafka({ ...broker.clientOptions(), runtime, logger: silentLogger }).admin();
   await runtime.run(admin.createTopic({ name: "orders" }));
   if ("authorizer.class.name" in config) {

@@ -47,7 +47,7 @@ for (const [socket, host] of [
     test(`host ACLs on the ${socket} ::1 socket also hold at the ${controller} controller`, () => {
       const { sim, server, v6, start } = machines();
       return sim.run(async () => {
-        const config = { ...authorizer, "node.id": 100 };
+        const config = { ...authorizer, "node.id": 100, "default.replication.factor": 1 };
         await using remote =
           controller === "remote"
             ? await startController({

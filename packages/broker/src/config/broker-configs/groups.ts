@@ -238,7 +238,7 @@ export const groupConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "has-effect",
-    doc: "Replication factor of the offsets topic, applied at creation. With `process.roles=broker`, the default is 3, as in Kafka.",
+    doc: "Replication factor of the offsets topic. In a cluster, the default is 3, as in Kafka.",
   },
   "offsets.topic.segment.bytes": {
     type: "int",

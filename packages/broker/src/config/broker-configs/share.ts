@@ -233,7 +233,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "has-effect",
-    doc: "Minimum in-sync replicas of the share state topic. With `process.roles=broker`, the default is 2, as in Kafka.",
+    doc: "Minimum in-sync replicas of the share state topic. In a cluster, the default is 2, as in Kafka.",
   },
   "share.coordinator.state.topic.num.partitions": {
     type: "int",
@@ -249,7 +249,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "has-effect",
-    doc: "Replication factor of the share state topic. With `process.roles=broker`, the default is 3, as in Kafka.",
+    doc: "Replication factor of the share state topic. In a cluster, the default is 3, as in Kafka.",
   },
   "share.coordinator.state.topic.segment.bytes": {
     type: "int",

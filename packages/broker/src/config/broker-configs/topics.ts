@@ -38,7 +38,8 @@ export const topicCreationConfigs = {
     state: "has-effect",
     doc:
       "Replication factor of a new topic if the request does not specify one. Creation fails " +
-      "if it exceeds the number of brokers.",
+      "if it exceeds the number of brokers. The default is 3 with a dedicated controller, and " +
+      "once a single node has grown to three brokers. Combined nodes use their number, up to 3.",
   },
   "create.topic.policy.class.name": {
     type: "class",
@@ -134,7 +135,9 @@ export const topicCreationConfigs = {
     importance: "high",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "Minimum number of in-sync replicas required to accept a write with acks=all.",
+    doc:
+      "Minimum number of in-sync replicas required to accept a write with acks=all. The default " +
+      "is 2 in a cluster whose default replication factor is 3 or more.",
   },
   "unclean.leader.election.enable": {
     type: "boolean",

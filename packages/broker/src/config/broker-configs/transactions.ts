@@ -71,8 +71,8 @@ export const transactionConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "Minimum in-sync replicas of the transaction state topic, applied at creation. With " +
-      "`process.roles=broker`, the default is 2, as in Kafka.",
+      "Minimum in-sync replicas of the transaction state topic, applied at creation. In a " +
+      "cluster, the default is 2, as in Kafka.",
   },
   "transaction.state.log.num.partitions": {
     type: "int",
@@ -89,8 +89,8 @@ export const transactionConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "Replication factor of the transaction state topic, applied at creation. With " +
-      "`process.roles=broker`, the default is 3, as in Kafka.",
+      "Replication factor of the transaction state topic. In a " +
+      "cluster, the default is 3, as in Kafka.",
   },
   "transaction.state.log.segment.bytes": {
     type: "int",
