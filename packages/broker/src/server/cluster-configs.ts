@@ -17,6 +17,10 @@ import type { MetadataImage } from "../metadata/metadata-image.ts";
 
 type Image = Pick<MetadataImage, "configs" | "brokers">;
 
+const MS_PER_MINUTE = 60_000;
+/** Bounds the memory that abandoned groups use on topics that keep their records forever. */
+const OFFSETS_RETENTION_MS_MAX = 365 * 86_400_000;
+
 /**
  * The broker's effective configuration: its static settings, overridden by the dynamic
  * cluster-wide, per-broker and per-topic configs in the metadata log.
@@ -84,6 +88,21 @@ export class ClusterConfigs {
       this.#topics.get(values) ?? effectiveTopicConfig(this.overridesOf(name), this.#layers);
     this.#topics.set(values, config);
     return config;
+  }
+
+  /**
+   * Returns the retention time of a topic's committed offsets. Unless `offsets.retention.minutes`
+   * is set, its default is only the minimum, so that offsets do not expire before their records.
+   */
+  offsetsRetentionMs(topic: string): number {
+    const configuredMs = this.#broker.offsetsRetentionMinutes * MS_PER_MINUTE;
+    const { broker, clusterDefault, staticConfig } = this.#layers;
+    const layers = [broker, clusterDefault, staticConfig];
+    if (layers.some((layer) => layer.has("offsets.retention.minutes"))) return configuredMs;
+
+    const { cleanupPolicy, retentionMs } = this.topic(topic);
+    const recordsMs = cleanupPolicy.includes("delete") && retentionMs >= 0 ? retentionMs : Infinity;
+    return Math.max(configuredMs, Math.min(recordsMs, OFFSETS_RETENTION_MS_MAX));
   }
 
   /** Returns the effective settings of a consumer group. */

@@ -15,8 +15,6 @@ import type { OtherBrokers } from "./other-brokers.ts";
 import { latestOffsets } from "./share/latest-offsets.ts";
 import { randomUuidV4 } from "./random-uuid.ts";
 
-const MS_PER_MINUTE = 60_000;
-
 export interface GroupLeadershipOptions {
   readonly runtime: Pick<Runtime, "clock" | "random">;
   readonly logger: Logger;
@@ -37,7 +35,7 @@ export function groupCoordinatorOf(options: GroupLeadershipOptions): GroupCoordi
   const { clock } = options.runtime;
   const random = options.runtime.random.fork("groups");
   const topics = new GroupTopics();
-  let cached = configCacheEntry(configs.broker);
+  let cached = configCacheEntry(configs);
 
   const coordinator = new GroupCoordinator({
     clock,
@@ -55,7 +53,7 @@ export function groupCoordinatorOf(options: GroupLeadershipOptions): GroupCoordi
     },
     partitionCount: () => publisher.image.topics.byName(OFFSETS_TOPIC)?.partitions.size,
     config: () => {
-      if (cached.brokerConfig !== configs.broker) cached = configCacheEntry(configs.broker);
+      if (cached.brokerConfig !== configs.broker) cached = configCacheEntry(configs);
       return cached.config;
     },
   });
@@ -75,14 +73,15 @@ export function groupCoordinatorOf(options: GroupLeadershipOptions): GroupCoordi
 }
 
 /** Caches the group config, which every request reads, by the identity of the broker config. */
-function configCacheEntry(brokerConfig: BrokerConfig): {
+function configCacheEntry(configs: ClusterConfigs): {
   brokerConfig: BrokerConfig;
   config: GroupConfig;
 } {
-  return { brokerConfig, config: groupConfigOf(brokerConfig) };
+  return { brokerConfig: configs.broker, config: groupConfigOf(configs) };
 }
 
-function groupConfigOf(config: BrokerConfig): GroupConfig {
+function groupConfigOf(configs: ClusterConfigs): GroupConfig {
+  const config = configs.broker;
   const [firstAssignor = "uniform", ...otherAssignors] = config.groupConsumerAssignors;
   // Kafka accepts the policy in lower case, too.
   const policy = config.groupConsumerMigrationPolicy;
@@ -90,7 +89,7 @@ function groupConfigOf(config: BrokerConfig): GroupConfig {
     initialRebalanceDelayMs: config.groupInitialRebalanceDelayMs,
     groupSizeMax: config.groupMaxSize,
     offsetMetadataBytesMax: config.offsetMetadataMaxBytes,
-    offsetsRetentionMs: config.offsetsRetentionMinutes * MS_PER_MINUTE,
+    offsetsRetentionMs: (topic) => configs.offsetsRetentionMs(topic),
     offsetsRetentionCheckIntervalMs: config.offsetsRetentionCheckIntervalMs,
     consumerGroupSizeMax: config.groupConsumerMaxSize,
     consumerAssignors: [firstAssignor, ...otherAssignors],

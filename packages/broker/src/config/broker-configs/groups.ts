@@ -215,7 +215,9 @@ export const groupConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "has-effect",
-    doc: "Retention time of committed offsets for a group that has no members.",
+    doc:
+      "Retention time of committed offsets for a group that has no members. If this is not set, " +
+      "offsets last as long as their topic keeps records, at least 7 days and at most a year.",
   },
   "offsets.topic.compression.codec": {
     type: "int",

@@ -6,7 +6,8 @@ export interface GroupConfig {
   readonly initialRebalanceDelayMs: number;
   readonly groupSizeMax: number;
   readonly offsetMetadataBytesMax: number;
-  readonly offsetsRetentionMs: number;
+  /** Returns the retention time of a topic's committed offsets. */
+  readonly offsetsRetentionMs: (topic: string) => number;
   readonly offsetsRetentionCheckIntervalMs: number;
   readonly consumerGroupSizeMax: number;
   /** The enabled assignors. The first is the default. */

@@ -97,7 +97,7 @@ export class GroupRig {
     initialRebalanceDelayMs: 3_000,
     groupSizeMax: 100,
     offsetMetadataBytesMax: 16,
-    offsetsRetentionMs: 60_000,
+    offsetsRetentionMs: () => 60_000,
     offsetsRetentionCheckIntervalMs: 10_000,
     consumerGroupSizeMax: 100,
     consumerAssignors: ["uniform", "range"],

@@ -18,8 +18,7 @@ export function armExpiry({ state, step }: GroupContext): void {
 }
 
 /**
- * Deletes offsets that are older than `offsets.retention.minutes`, and empty groups that have no
- * offsets left.
+ * Deletes offsets that are past their retention time, and empty groups that have no offsets left.
  *
  * Retention is measured from the commit time. For a group that had members, it is measured
  * from when the group became empty, so offsets are kept while the group is in use. Offsets of
@@ -44,15 +43,13 @@ export function expireOffsets(
 
 function expireGroup({ state, step }: GroupContext, group: Group): void {
   const { groupId } = group;
-  const { offsets, config } = state;
+  const { offsets } = state;
   const expiredOffsets: { topic: string; partition: number }[] = [];
   for (const [topic, partitions] of offsets.topicsOf(groupId)) {
     if (group.isSubscribedTo(topic)) continue;
+    const retentionMs = state.config.offsetsRetentionMs(topic);
     for (const [partition, committed] of partitions) {
-      const isDue = isExpired(group, committed, {
-        nowMs: step.nowMs,
-        retentionMs: config.offsetsRetentionMs,
-      });
+      const isDue = isExpired(group, committed, { nowMs: step.nowMs, retentionMs });
       if (isDue && !offsets.isPending(groupId, topic, partition))
         expiredOffsets.push({ topic, partition });
     }
