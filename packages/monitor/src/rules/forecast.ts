@@ -1,5 +1,5 @@
 import type { LagFigures } from "../findings.ts";
-import { DAY_MS } from "../time-units.ts";
+import { DAY_MS, HOUR_MS } from "../time-units.ts";
 import type { PartitionState } from "../state/topic-state.ts";
 
 /**
@@ -8,12 +8,16 @@ import type { PartitionState } from "../state/topic-state.ts";
 const RATE_NOISE = 0.01;
 /** The forecast horizon. Rates measured over ten minutes are meaningless beyond it. */
 const HORIZON_MS = 365 * DAY_MS;
+/** Well above the default interval of retention checks. */
+const DELETION_DELAY_MS = HOUR_MS;
 
 export type Rates = NonNullable<LagFigures["recordsPerSecond"]>;
 
 interface Backlog {
   readonly unread: number;
   readonly waitingMs: number;
+  /** Whether the monitor saw the record arrive. Otherwise `waitingMs` may be from an event time. */
+  readonly isArrivalKnown: boolean;
   readonly rates: Rates;
 }
 
@@ -29,13 +33,18 @@ export function caughtUpInMs(unread: number, rates: Rates | null): number | null
  * segments, so the actual loss is often later.
  */
 export function firstLossInMs(backlog: Backlog, log: PartitionState): number | null {
-  const { deletes, retentionMs, retentionBytes } = log.topic.limits;
+  const { deletes, retentionMs, retentionBytes, segmentMs } = log.topic.limits;
   if (!deletes) return null;
   const retainedRecords =
     log.bytesPerRecord === undefined ? Infinity : retentionBytes / log.bytesPerRecord;
+  // If its timestamp decided, such a record would be gone. Naru keeps a backfill from the time of
+  // its write, which is unknown here.
+  const isBackfill =
+    !backlog.isArrivalKnown && backlog.waitingMs > retentionMs + segmentMs + DELETION_DELAY_MS;
+
   return withinHorizon(
     Math.min(
-      msUntilTimeRetention(backlog, retentionMs),
+      isBackfill ? Infinity : msUntilTimeRetention(backlog, retentionMs),
       msUntilSizeRetention(backlog, retainedRecords),
     ),
   );

@@ -137,7 +137,9 @@ function lossForecastMs(position: Position, measured: Rates | null, nowMs: numbe
   const { found, log } = position;
   const waitingMs = recordAge(position, nowMs).ms;
   const rates = measured ?? (found.health === "behind" ? null : ZERO_RATES);
-  const lossInMs = rates && firstLossInMs({ unread: found.unread!, waitingMs, rates }, log);
+  const isArrivalKnown = log.ends.arrivalMs(oldestUnreadOffset(position)) !== undefined;
+  const backlog = { unread: found.unread!, waitingMs, isArrivalKnown };
+  const lossInMs = rates && firstLossInMs({ ...backlog, rates }, log);
 
   // The size limit depends on the traffic of all topics, and can delete the records much sooner.
   return log.isSizeLimited && (lossInMs ?? 0) > LOSING_WITHIN_MS ? null : lossInMs;

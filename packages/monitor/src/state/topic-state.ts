@@ -7,6 +7,7 @@ export interface TopicLimits {
   readonly compacts: boolean;
   readonly retentionMs: number;
   readonly retentionBytes: number;
+  readonly segmentMs: number;
   readonly minInSyncReplicas: number;
 }
 
@@ -16,6 +17,7 @@ export const unknownLimits: TopicLimits = {
   compacts: false,
   retentionMs: Infinity,
   retentionBytes: Infinity,
+  segmentMs: Infinity,
   minInSyncReplicas: 1,
 };
 
