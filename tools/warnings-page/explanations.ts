@@ -37,10 +37,6 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "Synchronous work delayed a heartbeat, by at least twice the consumer's longest reported delay.",
     "Move the work to a worker thread, or yield to the event loop.",
   ],
-  NARU_EXPIRED_RECORDS: [
-    "Retention deleted records early, because their timestamps were already too old on arrival.",
-    "Send current timestamps, or raise `retention.ms`.",
-  ],
   NARU_FILE_DESCRIPTOR_LIMIT: [
     "The broker's partitions bring it near its file descriptor limit.",
     "Raise the limit.",
@@ -105,10 +101,6 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
   NARU_NO_WORKER_THREADS: [
     "Naru was bundled without its worker thread modules.",
     "Mark Naru as external in the bundler.",
-  ],
-  NARU_OLD_TIMESTAMP: [
-    "New records have timestamps that are older than `retention.ms`.",
-    "Send timestamps in milliseconds, or raise `retention.ms`.",
   ],
   NARU_ORDERING_WITHOUT_CONCURRENCY: [
     'A listener has `ordering: "key"` or `"none"` and no `concurrency`, so it processes one record at a time. ' +

@@ -11,7 +11,7 @@ A warning that advises about usage or configuration has a stable code after its 
 \`[NARU_KEYS_IGNORED]\`. Where there is no logger, it is a Node.js process warning with that code.
 
 To disable warnings, list their codes in the environment variable \`NARU_DISABLE_WARNINGS\`, as in
-\`NARU_DISABLE_WARNINGS=NARU_KEYS_IGNORED,NARU_OLD_TIMESTAMP\`. The variable is read for each
+\`NARU_DISABLE_WARNINGS=NARU_KEYS_IGNORED,NARU_FUTURE_TIMESTAMP\`. The variable is read for each
 warning, so a program can also set it in \`process.env\`.
 
 Reports of outages, failed records and damage have no code, and cannot be disabled. Warnings that

@@ -42,12 +42,12 @@ test("NARU_DISABLE_WARNINGS disables only its codes, with or without a logger", 
   process.env["NARU_DISABLE_WARNINGS"] = "NARU_KEYS_IGNORED, NARU_CONFIGURATION";
   t.after(() => delete process.env["NARU_DISABLE_WARNINGS"]);
 
-  for (const code of ["NARU_KEYS_IGNORED", "NARU_CONFIGURATION", "NARU_OLD_TIMESTAMP"] as const)
+  for (const code of ["NARU_KEYS_IGNORED", "NARU_CONFIGURATION", "NARU_FUTURE_TIMESTAMP"] as const)
     for (const each of [owner, { logger: undefined }]) advise(each, code, "A.");
 
-  assert.deepEqual(owner.calls, [["A. [NARU_OLD_TIMESTAMP]"]]);
+  assert.deepEqual(owner.calls, [["A. [NARU_FUTURE_TIMESTAMP]"]]);
   assert.deepEqual(
     mock.calls.map((call) => call.arguments),
-    [["A.", { code: "NARU_OLD_TIMESTAMP" }]],
+    [["A.", { code: "NARU_FUTURE_TIMESTAMP" }]],
   );
 });

@@ -103,6 +103,8 @@ export interface DiskFile {
   readLarge(target: Uint8Array, position: number): number | Promise<number>;
   /** Truncates the file, or extends it with zeros. */
   truncate(bytes: number): void;
+  /** Sets the modification time. Does nothing if the file's owner or file system forbids that. */
+  setModifiedTime(timeMs: number): void;
   /** Calls fdatasync. Resolves when all bytes written before the call are durable. */
   sync(): Promise<void>;
   /** Updates `path` after a rename. The open file remains usable. */

@@ -20,7 +20,6 @@ export const warningCodes = {
   NARU_CONTAINER_LISTENER: { oncePer: "process" },
   NARU_DATA_DIRECTORY_OWNER: {},
   NARU_EVENT_LOOP_BLOCKED: {},
-  NARU_EXPIRED_RECORDS: { oncePer: "partition" },
   NARU_FILE_DESCRIPTOR_LIMIT: {},
   NARU_FUTURE_TIMESTAMP: { oncePer: "partition", intervalMs: 86_400_000 },
   NARU_HANDLER_WITHOUT_HEARTBEAT: {
@@ -40,7 +39,6 @@ export const warningCodes = {
   NARU_NEST_GLOBAL_ENHANCER_FAILED: { oncePer: "enhancer" },
   NARU_NEST_UNPARSED_MESSAGE: { oncePer: "method" },
   NARU_NO_WORKER_THREADS: { oncePer: "process" },
-  NARU_OLD_TIMESTAMP: { oncePer: "partition or command" },
   NARU_ORDERING_WITHOUT_CONCURRENCY: { oncePer: "client and listener" },
   NARU_PRODUCER_LIMIT_NEAR: { oncePer: "broker", intervalMs: 60_000 },
   NARU_RECORDS_REFETCHED: { oncePer: "consumer of a listener" },

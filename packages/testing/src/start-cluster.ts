@@ -2,7 +2,7 @@ import { startBroker, startController } from "@naru/broker";
 import { withSuperuser } from "@naru/broker/tools";
 import type { Broker, BrokerOptions, Controller } from "@naru/broker";
 import type { HookedBrokerOptions } from "@naru/broker/tools";
-import type { Clock } from "@naru/runtime";
+import { silentLogger, type Clock } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { ClusterNode } from "./cluster-node.ts";
@@ -14,7 +14,6 @@ import {
   type ClusterOptions,
 } from "./cluster-options.ts";
 import type { Cluster } from "./cluster.ts";
-import { defaultLogger } from "./default-logger.ts";
 import { freePorts } from "./free-ports.ts";
 import type { Machine, World } from "./machine.ts";
 import { RealWorld } from "./real-world.ts";
@@ -71,7 +70,7 @@ async function start(environment: Environment, options: ClusterOptions): Promise
     brokers: count = DEFAULT_BROKER_COUNT,
     racks = [],
     dataDir,
-    logger = defaultLogger(),
+    logger = silentLogger,
   } = options;
   const isVirtual = time !== undefined;
   const security = withSuperuser(options.security, world.runtime.random);

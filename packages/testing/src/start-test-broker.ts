@@ -1,9 +1,9 @@
 import { startBroker, type Broker, type BrokerOptions } from "@naru/broker";
 import type { HookedBrokerOptions } from "@naru/broker/tools";
+import { silentLogger } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
 import { checkOptionNames } from "./check-options.ts";
 import { containerConfig, hostListeners, warnAboutContainers } from "./container-access.ts";
-import { defaultLogger } from "./default-logger.ts";
 import { LinkedClients } from "./linked-clients.ts";
 import { Observer } from "./observer.ts";
 import { FETCH_MAX_WAIT_MS, RequestInterceptor } from "./request-interceptor.ts";
@@ -80,7 +80,7 @@ export async function startTestBroker(options: TestBrokerOptions = {}): Promise<
   });
   const optionsWithHooks: HookedBrokerOptions = {
     ...brokerOptions,
-    logger: brokerOptions.logger ?? defaultLogger(),
+    logger: brokerOptions.logger ?? silentLogger,
     config: { ...testConfig, ...containerConfig(containers), ...brokerOptions.config },
     testHooks: interceptor,
   };

@@ -30,14 +30,21 @@ const incidents: Readonly<Record<string, (scenario: Scenario) => Promise<void>>>
   },
 };
 
-/** Runs a random incident, and waits until exactly the running replicas are in sync. */
-export async function runIncident(scenario: Scenario): Promise<void> {
+/**
+ * Runs a random incident, and waits until exactly the running replicas are in sync. Returns the
+ * time if a replica may have copied old records.
+ */
+export async function runIncident(scenario: Scenario): Promise<number | undefined> {
+  const runningCount = runningBrokers(scenario).length;
   const [name, incident] = pick(scenario.random, Object.entries(incidents));
   scenario.report(name);
   await incident(scenario);
 
   do await scenario.clock.after(SETTLE_MS);
   while (!(await isStable(scenario)));
+
+  const hasCopied = name === "reassignment" || runningBrokers(scenario).length > runningCount;
+  return hasCopied ? scenario.clock.nowMs() : undefined;
 }
 
 async function isStable(scenario: Scenario): Promise<boolean> {

@@ -7,6 +7,9 @@
  * The model has no segments, because each replica rolls its own. It assumes only that a segment
  * spans at most `segment.ms` until it is compacted, and that the active segment is not compacted
  * before `max.compaction.lag.ms`.
+ *
+ * Unlike in Kafka, `retention.ms` also counts from a segment's last write. A replica that copies
+ * old records renews that time. Restarts and compaction must not.
  */
 import type { Rule } from "./audit.ts";
 import { HOUR_MS, isPast, isWithin, type Round } from "./scenario.ts";
@@ -38,6 +41,10 @@ interface ModelRecord extends WrittenRecord {
   keepRule: Rule | undefined;
   /** The time by which every replica has compacted the record's segment. */
   cleanedMs?: number;
+  /** When a replica last copied the record long after it was produced. */
+  copiedMs?: number;
+  /** Whether retention had to delete the record by the last check, so that none can copy it. */
+  wasGone?: boolean;
 }
 
 /** The model of one partition. */
@@ -61,7 +68,8 @@ export class LogModel {
   }
 
   /** Applies the current policy. Must be called before the policy changes. */
-  advanceTo(nowMs: number, { isDisrupted }: Round): void {
+  advanceTo(nowMs: number, { isDisrupted, copiedMs }: Round): void {
+    if (copiedMs !== undefined) this.#onCopied(copiedMs);
     this.#nowMs = nowMs;
     this.#wasCompacted ||= this.#hasCleanupPolicy("compact");
     if (isDisrupted) this.#lastDisruptedMs = nowMs;
@@ -69,6 +77,7 @@ export class LogModel {
     for (const record of this.records) {
       record.keepRule &&= this.#retentionRule(record);
       if (!isDisrupted && this.#isCleanable(record)) record.cleanedMs ??= nowMs;
+      record.wasGone ||= this.#deletionRule(record) === "record past retention.ms";
     }
   }
 
@@ -82,6 +91,10 @@ export class LogModel {
     if (record.isAborted) return "aborted record";
     if (record.offset < this.deletedBefore) return "record below the DeleteRecords offset";
     return this.ruleOnDisk(record);
+  }
+
+  #onCopied(copiedMs: number): void {
+    for (const record of this.records) if (!record.wasGone) record.copiedMs = copiedMs;
   }
 
   #retentionRule(record: ModelRecord): Rule | undefined {
@@ -107,11 +120,11 @@ export class LogModel {
     );
   }
 
-  #deletionRule({ timestamp }: ModelRecord): Rule | undefined {
+  #deletionRule({ timestamp, copiedMs = 0 }: ModelRecord): Rule | undefined {
     // Compaction merges segments, so an old record can share its segment with any newer one.
     const spanMs = this.#wasCompacted ? Infinity : SEGMENT_MS;
     const segmentEndMs = Math.min(timestamp + spanMs, this.#lastWriteMs);
-    if (isPast(this.#nowMs - segmentEndMs, this.#limit("retention.ms")))
+    if (isPast(this.#nowMs - Math.max(segmentEndMs, copiedMs), this.#limit("retention.ms")))
       return "record past retention.ms";
 
     const inLaterSegments = this.records.filter((each) => each.timestamp > segmentEndMs);

@@ -119,14 +119,14 @@ async function runRounds(scenario: Scenario): Promise<void> {
   while (clock.nowMs() < endMs && audit.findings.length === 0) {
     await runPhase("act");
     const hasIncident = random.integer(2) === 0;
-    if (hasIncident) await runIncident(scenario);
+    const copiedMs = hasIncident ? await runIncident(scenario) : undefined;
 
     cluster.sim.clock.jumpWall(random.integer(JUMP_MS_MAX));
     await runPhase("endTransaction");
     await clock.after(SETTLE_MS);
 
     const isDisrupted = hasIncident || runningBrokers(scenario).length < BROKER_IDS.length;
-    await Promise.all(workloads.map((workload) => workload.check({ isDisrupted })));
+    await Promise.all(workloads.map((workload) => workload.check({ isDisrupted, copiedMs })));
   }
 }
 

@@ -26,6 +26,8 @@ export interface Scenario {
 export interface Round {
   /** Whether a replica may have been out of sync since the previous check. */
   readonly isDisrupted: boolean;
+  /** When a new or returning replica copied old records in this round, if one did. */
+  readonly copiedMs: number | undefined;
 }
 
 /** Clients that create one kind of state, with the model of that state. */

@@ -25,11 +25,23 @@ export const cleaningReproductions: readonly Reproduction[] = [
       "retention goes by the records' time when their batch leaves its largest timestamp unset",
     report: "redpanda-data/redpanda#1702",
     async run({ connection }) {
-      const at = await newPartition(connection, "unset-expiring", { "retention.ms": `${HOUR_MS}` });
-      const batch = batchAt([Date.now() - 2 * HOUR_MS], { compression: "snappy" });
-      RecordBatch.at(batch).setMaxTimestamp("CreateTime", -1);
-      await append(connection, at, batch);
-      await untilOffsets(connection, at, []);
+      const configs = { "retention.ms": "1" };
+      const kept = await newPartition(connection, "unset-kept", configs);
+      const expiring = await newPartition(connection, "unset-expiring", configs);
+      const unsetBatchAt = (timeMs: number): Uint8Array => {
+        const batch = batchAt([timeMs], { compression: "snappy" });
+        RecordBatch.at(batch).setMaxTimestamp("CreateTime", -1);
+        return batch;
+      };
+
+      // Naru also keeps a new write, so only a later timestamp shows which time retention uses.
+      await append(connection, kept, unsetBatchAt(Date.now() + HOUR_MS / 2));
+      // Two expirations prove that a full retention pass has run since the append above.
+      for (const ageMs of [2 * HOUR_MS, HOUR_MS]) {
+        await append(connection, expiring, unsetBatchAt(Date.now() - ageMs));
+        await untilOffsets(connection, expiring, []);
+      }
+      assert.deepEqual(await offsetsIn(connection, kept), [0]);
     },
   },
   {

@@ -122,7 +122,7 @@ export const restartReproductions: readonly RestartReproduction[] = [
     report: "streamnative/kop#1737",
     shutdown: "stop",
     async before({ connection }) {
-      const at = await newPartition(connection, "expired", { "retention.ms": "60000" });
+      const at = await newPartition(connection, "expired", { "retention.ms": "1000" });
       await append(connection, at, batchAt([1, 2, 3]));
       await untilOffsets(connection, at, []);
     },

@@ -13,6 +13,7 @@ import type { BufferPool } from "./buffer-pool.ts";
 import { CorruptLogError } from "./corrupt-log-error.ts";
 import type { EpochCheckpoint } from "./epoch-checkpoint.ts";
 import { LOG_SUFFIX, SEGMENT_SUFFIXES, offsetFileName, parseOffsetFileName } from "./file-names.ts";
+import { keepModifiedTime } from "./keep-modified-time.ts";
 import type { LeaderEpochCache } from "./leader-epoch-cache.ts";
 import { cleanUpLeftovers } from "./leftovers.ts";
 import type { LogOptions } from "./log-options.ts";
@@ -202,7 +203,7 @@ class LogLoader {
     const recoveryPoint = this.#options.cleanShutdown
       ? Number.POSITIVE_INFINITY
       : this.#options.recoveryPoint;
-    const { acceptsGaps = false, recoveryWorkers, saveTail } = this.#options;
+    const { context, acceptsGaps = false, recoveryWorkers, saveTail } = this.#options;
     let endOffset = trustedEnd;
 
     for (let index = from; index < this.#foundSegments.length; index += 1) {
@@ -215,7 +216,9 @@ class LogLoader {
       const nextBaseOffset =
         this.#foundSegments[index + 1]?.segment.baseOffset ?? Number.POSITIVE_INFINITY;
       const limits = { startOffset, nextBaseOffset, recoveryPoint, acceptsGaps, saveTail };
-      const verified = await verifySegment(segment, state, limits, recoveryWorkers);
+      const verified = await keepModifiedTime(context.disk, segment.file, () =>
+        verifySegment(segment, state, limits, recoveryWorkers),
+      );
 
       endOffset = verified.endOffset;
       this.#segmentsVerified += 1;

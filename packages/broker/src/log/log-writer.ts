@@ -10,7 +10,6 @@ import { appendContextOf } from "./append-validation.ts";
 import { BackgroundWrite } from "./background-write.ts";
 import { RESERVE_REACHED } from "./disk-reserve.ts";
 import type { LogCore } from "./log-core.ts";
-import { warnIfExpired } from "./retention.ts";
 import type { EpochEntry } from "./leader-epoch-cache.ts";
 import type { AppendMetadata, ProducerVerdict } from "./append-rules/producer-rules.ts";
 import type { AbortedTransaction } from "./transaction-index.ts";
@@ -104,7 +103,6 @@ export class LogWriter implements StagedLog {
     });
     if (offsets === undefined) return this.#reject({ error: "KAFKA_STORAGE_ERROR" });
 
-    warnIfExpired(core, appendTimeMs ?? valid.maxTimestamp, nowMs);
     return acceptedAppend(offsets, {
       logAppendTimeMs: appendTimeMs ?? -1,
       logStartOffset: core.logStartOffset,

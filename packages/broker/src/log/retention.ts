@@ -27,10 +27,9 @@ export async function applyRetention(
   };
 
   if (core.config.cleanupDelete) {
-    warnOfEarlyExpiry(core, nowMs);
     await deleteFirst(
       expiredCount(core, nowMs),
-      "their newest record is older than the retention time",
+      "their newest record and their last write are older than the retention time",
     );
     await deleteFirst(overSizeLimitCount(core), "the log exceeds the retention size");
   }
@@ -51,37 +50,6 @@ export function prepareRetention(core: LogCore, nowMs: number): boolean {
   if (count > 0) core.raiseLogStart(segments.endOffset(count - 1, logEndOffset));
   warnIfInFuture(core, segments.all[count], nowMs);
   return count > 0 || belowStartCount(core) > 0;
-}
-
-/** Warns if a new batch is already past the retention time. */
-export function warnIfExpired(core: LogCore, timestamp: number | undefined, nowMs: number): void {
-  const { cleanupDelete, retentionMs } = core.config;
-  if (timestamp === undefined || timestamp < 0) return;
-  if (!cleanupDelete || retentionMs < 0 || nowMs - timestamp <= retentionMs) return;
-
-  core.segments.active.expiredAppendMs = nowMs;
-  advise(
-    core.parts,
-    "NARU_OLD_TIMESTAMP",
-    `${core.parts.name}: new records have the timestamp ${timestamp}, which is ` +
-      `older than retention.ms=${retentionMs}. The next retention check can delete them. Send ` +
-      "timestamps in milliseconds. To keep old records, increase retention.ms, or set " +
-      "message.timestamp.type=LogAppendTime before you send them.",
-  );
-}
-
-/** Warns if retention deletes records that it would have kept with a current timestamp. */
-function warnOfEarlyExpiry(core: LogCore, nowMs: number): void {
-  const { retentionMs } = core.config;
-  const expired = core.segments.all.slice(0, expiredCount(core, nowMs));
-  if (!expired.some(({ expiredAppendMs }) => nowMs - expiredAppendMs <= retentionMs)) return;
-
-  advise(
-    core.parts,
-    "NARU_EXPIRED_RECORDS",
-    `${core.parts.name}: retention is deleting records whose timestamps were already older than ` +
-      `retention.ms=${retentionMs} when they arrived.`,
-  );
 }
 
 /** Warns if the oldest segment that retention keeps has a future timestamp. */
@@ -105,8 +73,14 @@ function warnIfInFuture(core: LogCore, oldest: Segment | undefined, nowMs: numbe
 function expiredCount(core: LogCore, nowMs: number): number {
   const { retentionMs } = core.config;
   if (retentionMs < 0) return 0;
-  // As in Kafka, a timestamp in the future prevents its segment from expiring.
-  return countWhile(core, (segment) => nowMs - segment.largestTimestampMs > retentionMs);
+
+  return countWhile(core, (segment) => {
+    // As in Kafka, a timestamp in the future prevents its segment from expiring.
+    if (nowMs - segment.largestTimestampMs <= retentionMs) return false;
+    // Unlike in Kafka, the last write counts too, so that a backfill is kept. A modification time
+    // far in the future comes from a wrong clock, and must not stop retention.
+    return Math.abs(nowMs - segment.modifiedMs) > retentionMs;
+  });
 }
 
 function overSizeLimitCount(core: LogCore): number {

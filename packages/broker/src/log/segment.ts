@@ -73,8 +73,6 @@ export class Segment {
   /** Whether the offset index pointed past the end of the log file when it was loaded. */
   hadIndexPastEnd = false;
   hasLoggedCorruption = false;
-  /** When a batch was last appended whose timestamp was already past the retention time. */
-  expiredAppendMs = -Infinity;
   readonly #context: SegmentContext;
   #path: string;
   #file: DiskFile | undefined;

@@ -1,3 +1,4 @@
+import { keepModifiedTime } from "./keep-modified-time.ts";
 import type { LogCore } from "./log-core.ts";
 import { removeFiles } from "./segment-removal.ts";
 import { replaySegment } from "./segment-recovery.ts";
@@ -30,7 +31,8 @@ export async function truncateLog(core: LogCore, offset: number): Promise<void> 
   await removeNewestFirst(core, removed);
 
   const active = core.segments.active;
-  const end = await active.truncateTo(offset);
+  const { disk } = core.parts.runtime;
+  const end = await keepModifiedTime(disk, active.file, () => active.truncateTo(offset));
   await active.file.sync();
   setEnd(core, end);
 

@@ -16,7 +16,6 @@ import { lines, rawLines } from "./lines.ts";
 import { schemasOf, type ProduceOptions } from "./produce-options.ts";
 import { recordOfLine } from "./record-of-line.ts";
 import { RecordSender, type SendFailure } from "./record-sender.ts";
-import { RetentionCheck } from "./retention-check.ts";
 import { untilStopped } from "./until-stopped.ts";
 
 /** Input lines arrive in bulk, so larger batches and a short linger improve throughput. */
@@ -53,15 +52,7 @@ export async function produce(
     const encode = await encoderFor(options, settings, io);
     const producer = new Producer(cluster, producerOptions(options, settings.producer));
     const isCopy = options.inputFormat === "json";
-    const retention = new RetentionCheck(cluster, { topic: options.topic, clock, warnings });
-    const sender = new RecordSender(producer, {
-      progress,
-      warnings,
-      retention,
-      clock,
-      stop,
-      isCopy,
-    });
+    const sender = new RecordSender(producer, { progress, warnings, clock, stop, isCopy });
     const json = isCopy ? new JsonInput(options, producer) : undefined;
     const recordOf = json?.recordOf.bind(json) ?? recordOfText;
 
@@ -74,7 +65,6 @@ export async function produce(
     } catch (error) {
       // Closing flushes the records that preceded an invalid line. One of them may also fail.
       await producer.close();
-      await retention.finish();
       if (sender.failure === undefined) throw error;
       // The line after an interruption is not where to resume, because an earlier one has failed.
       if (stop.aborted) return sender.failure;
@@ -82,7 +72,6 @@ export async function produce(
       throw error;
     }
     await producer.close();
-    await retention.finish();
 
     // A signal is the regular way to end text input, so this is not an error.
     if (unsentLine !== undefined && sender.failure === undefined)

@@ -7,16 +7,12 @@ import { CommandRig, type CommandResult } from "../command.fixture.ts";
 import type { Io } from "../io.ts";
 import { Progress } from "../progress.ts";
 import { RecordSender } from "./record-sender.ts";
-import type { RetentionCheck } from "./retention-check.ts";
 
 const COPY = "produce t --input-format json";
 const VALUES = Array.from({ length: 300 }, (_, index) => String(index + 1).padEnd(10_000));
 
-function reporters(io: Io): { warnings: WarningOwner; retention: RetentionCheck } {
-  return {
-    warnings: { logger: { warn: (line: string) => io.err(line) } },
-    retention: { onWritten: () => {} } as unknown as RetentionCheck,
-  };
+function reporters(io: Io): { warnings: WarningOwner } {
+  return { warnings: { logger: { warn: (line: string) => io.err(line) } } };
 }
 
 /** Starts a broker, and creates the file `large` with 3 MB of JSON lines. */

@@ -12,6 +12,9 @@ const WRITE_BYTES_MAX = 1_048_576;
 /** Up to this total size, concatenating chunks is cheaper than a vectored write. */
 const JOINED_BYTES_MAX = 16_384;
 
+/** Only the owner may set a file's times, and a container may have just the group's access. */
+const TIMES_FORBIDDEN = new Set<unknown>(["EPERM", "EACCES", "ENOSYS", "ENOTSUP", "ENOSPC"]);
+
 /** Closes can block, so they run on the thread pool. Limited, as each holds its descriptor. */
 const QUEUED_CLOSES_MAX = 16;
 let queuedCloseCount = 0;
@@ -136,6 +139,18 @@ export class NodeDiskFile implements DiskFile {
     const descriptor = this.#requireDescriptor();
     diskCall("truncate", this.#path, () => fs.ftruncateSync(descriptor, bytes));
     this.#bytes = bytes;
+  }
+
+  setModifiedTime(timeMs: number): void {
+    const descriptor = this.#requireDescriptor();
+    // Half a millisecond survives the rounding of the conversion from seconds.
+    const seconds = (timeMs + 0.5) / 1_000;
+    try {
+      fs.futimesSync(descriptor, seconds, seconds);
+    } catch (error) {
+      if (!TIMES_FORBIDDEN.has((error as NodeJS.ErrnoException).code))
+        throw toDiskError("futimes", this.#path, error);
+    }
   }
 
   sync(): Promise<void> {

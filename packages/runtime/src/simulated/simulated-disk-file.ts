@@ -104,6 +104,10 @@ export class SimulatedDiskFile implements DiskFile {
     this.#inode.modifiedMs = this.#core.nowMs();
   }
 
+  setModifiedTime(timeMs: number): void {
+    this.#inode.modifiedMs = timeMs;
+  }
+
   sync(): Promise<void> {
     const lastChange = this.#inode.changeCount;
     return this.#runAsync("sync", (faultError) => {

@@ -77,6 +77,15 @@ export async function cleanLog(
   }
 }
 
+/**
+ * Returns the modification time of a cleaned segment, from which retention counts. It is just after
+ * that of the sources, so that a source that is left in a mixed copy is older than its predecessor.
+ */
+function cleanedModifiedMs(sources: readonly Segment[]): number {
+  const lastWriteMs = sources.reduce((max, { modifiedMs }) => Math.max(max, modifiedMs), 0);
+  return sources.length > 1 ? lastWriteMs + 1 : lastWriteMs;
+}
+
 class CleaningPass {
   readonly #core: LogCore;
   readonly #options: PassOptions;
@@ -244,6 +253,7 @@ class CleaningPass {
     try {
       const result = await this.#filterGroup(group, map, this.#transactions);
       cleaned.seal();
+      cleaned.file.setModifiedTime(cleanedModifiedMs(group));
       await cleaned.sync({ indexes: true });
       this.#checkInterrupted();
       await core.syncDirectory();

@@ -33,11 +33,11 @@ export async function expiredTopics(
   return [...expired].toSorted();
 }
 
-/** Returns whether all records of a log's oldest segment are older than `timeMs`. */
+/** Returns whether a log's oldest segment and all its records are older than `timeMs`. */
 async function startsBefore(disk: Disk, directory: string, timeMs: number): Promise<boolean> {
   if (disk.stat(directory) === undefined) return false;
   const oldest = segmentsIn(disk, directory).find(({ bytes }) => bytes > 0);
-  if (oldest === undefined) return false;
+  if (oldest === undefined || oldest.modifiedMs >= timeMs) return false;
 
   let largestMs = -1;
   await withFile(disk, oldest.path, (file) =>
@@ -46,5 +46,5 @@ async function startsBefore(disk: Disk, directory: string, timeMs: number): Prom
       return largestMs >= timeMs;
     }),
   );
-  return (largestMs >= 0 ? largestMs : oldest.modifiedMs) < timeMs;
+  return largestMs < timeMs;
 }

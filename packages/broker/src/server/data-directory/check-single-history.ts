@@ -76,8 +76,8 @@ function checkNoLaterSegment(log: StoredLog): void {
 }
 
 /**
- * The cleaner writes segments in order, so one that it replaced is older than its predecessor. So
- * is one that it left unchanged, which cannot be distinguished from a leftover.
+ * A merged segment is newer than its sources, so one that the cleaner replaced is older than its
+ * predecessor. An unchanged segment can be older too, and cannot be distinguished from a leftover.
  */
 function checkNoReplacedSegment({ path, files, segments, cleanedOffset = 0 }: StoredLog): void {
   const cleaned = segments.filter(({ baseOffset }) => baseOffset < cleanedOffset);
