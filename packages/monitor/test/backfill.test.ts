@@ -1,15 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { DAY_MS, MINUTE_MS } from "@naru/monitor/words";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "@naru/monitor/words";
 import { withSimulatedFixture } from "./simulated-fixture.ts";
-
-const topic = { "retention.ms": `${7 * DAY_MS}` };
 
 test("a backfill from before the monitor's start has no forecast of data loss", () =>
   withSimulatedFixture(async (fixture, { clock }) => {
-    await fixture.create(1, topic);
+    await fixture.create(1, { "retention.ms": `${7 * HOUR_MS}`, "segment.ms": `${HOUR_MS}` });
     await fixture.commit(0);
-    await fixture.write(10, { ageMs: 30 * DAY_MS });
+    await fixture.write(10, { ageMs: 10 * HOUR_MS });
     await clock.after(10 * MINUTE_MS);
 
     const { health, firstLossInMs, unread } = await fixture.watch();
@@ -19,7 +17,7 @@ test("a backfill from before the monitor's start has no forecast of data loss", 
 
 test("the loss of a backfill that the monitor has seen is forecast from its arrival", () =>
   withSimulatedFixture(async (fixture) => {
-    await fixture.create(1, topic);
+    await fixture.create(1, { "retention.ms": `${7 * DAY_MS}` });
     await fixture.commit(0);
     await fixture.watch();
     await fixture.write(10, { ageMs: 30 * DAY_MS });
