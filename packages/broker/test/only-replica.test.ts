@@ -101,7 +101,7 @@ test("a last segment that ends inside a durable batch does not prevent startup",
     await fillSegments(world, orders);
     await world.broker.close();
     const again = await killAndRestart(world, shorten(6, 1.95));
-    assert.match(losses(again).join(), /ends at offset 7, but was durable up to offset 9/);
+    assert.match(losses(again).join(), /ends at offset 7, but had reached offset 9/);
     assert.equal((await valuesOf(again, orders)).join(""), "0123456");
   }));
 

@@ -1,4 +1,4 @@
-import { RecordBatch } from "@naru/protocol";
+import { BATCH_HEADER_BYTES, RecordBatch } from "@naru/protocol";
 
 import { checkFileAtPath, checkNoLeadingHole } from "./changed-files.ts";
 import type { LogCore } from "./log-core.ts";
@@ -104,6 +104,9 @@ export class LogLayout {
     const { config, cleanedOffset, segments } = this.#core;
     if (config.cleanupCompact || cleanedOffset !== undefined) return true;
     return segments.all.some((segment) => {
+      // A lone empty batch marks the end of lost offsets.
+      if (segment.sizeBytes === BATCH_HEADER_BYTES) return false;
+
       let expected = segment.baseOffset;
       let hasGap = false;
       walkHeaders(segment.file, { from: 0, to: segment.sizeBytes }, (bytes, position) => {

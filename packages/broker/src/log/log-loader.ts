@@ -6,8 +6,10 @@
  *   and the log is truncated at the first invalid one. Batches above the recovery point are
  *   rewritten and synced, because they may be readable only from the page cache.
  * - Segments after a truncation are set aside, unless they hold the only copy of committed records.
+ * - A log that ends below `endOffsetMin` skips the lost offsets.
  * - In both cases, producer state is rebuilt from the newest valid snapshot and the later batches.
  */
+import { BATCH_HEADER_BYTES } from "@naru/protocol";
 import type { DiskEntry, Workers } from "@naru/runtime";
 import type { BufferPool } from "./buffer-pool.ts";
 import { CorruptLogError } from "./corrupt-log-error.ts";
@@ -24,8 +26,12 @@ import { replaySegment, verifySegment } from "./segment-recovery.ts";
 import type { ReplayedState } from "./segment-recovery.ts";
 import { Segment } from "./segment.ts";
 import type { SegmentContext, SegmentFiles } from "./segment.ts";
+import { carryProducersTo, writeEmptyBatch } from "./skip-lost-offsets.ts";
 
-export interface LoadOptions extends Pick<LogOptions, "highWatermark" | "setAside" | "saveTail"> {
+export interface LoadOptions extends Pick<
+  LogOptions,
+  "highWatermark" | "endOffsetMin" | "setAside" | "saveTail"
+> {
   readonly context: SegmentContext;
   /** The contents of the log's directory. Empty if the directory is new. */
   readonly entries: readonly DiskEntry[];
@@ -75,6 +81,7 @@ class LogLoader {
   #bytesVerified = 0;
   #bytesTruncated = 0;
   #truncatedFrom: number | undefined;
+  #skippedFrom: number | undefined;
   #segmentsVerified = 0;
   #segmentsSetAside = 0;
   #indexesRebuilt = 0;
@@ -102,10 +109,12 @@ class LogLoader {
     const verifyFrom = await this.#loadIndexes();
     let logEndOffset = await this.#replay(verifyFrom, epochsRead === undefined);
     logEndOffset = await this.#ensureSegmentAtLogStart(logEndOffset);
+    logEndOffset = await this.#skipLostOffsets(logEndOffset);
     const segments = this.#foundSegments.map(({ segment }) => segment);
     const logStartOffset = Math.max(this.#options.logStartOffset, segments[0]!.baseOffset);
 
-    const isRepaired = this.#segmentsVerified > 0 || this.#indexesRebuilt > 0;
+    const isRepaired =
+      this.#segmentsVerified > 0 || this.#indexesRebuilt > 0 || this.#skippedFrom !== undefined;
     if (isRepaired) await this.#makeDurable(segments);
     const hasIndexFiles = !isRepaired && segments.at(-1)!.offsetIndex.file.isSealed;
     segments.at(-1)!.reopen();
@@ -123,6 +132,7 @@ class LogLoader {
       bytesTruncated: this.#bytesTruncated,
       truncatedFrom: this.#truncatedFrom,
       segmentsSetAside: this.#segmentsSetAside,
+      skippedFrom: this.#skippedFrom,
       indexesRebuilt: this.#indexesRebuilt,
       leftovers,
       elapsedMs: context.clock.monotonicMs() - startedMs,
@@ -210,7 +220,7 @@ class LogLoader {
       const { segment } = this.#foundSegments[index]!;
       if (this.#isCrashGap(endOffset, segment.baseOffset))
         return await this.#truncateAt(endOffset, index);
-      if (endOffset < segment.baseOffset) await this.#reloadProducersAt(segment.baseOffset);
+      if (this.#followsGap(index, endOffset)) await this.#reloadProducersAt(segment.baseOffset);
 
       const startOffset = Math.max(endOffset, segment.baseOffset);
       const nextBaseOffset =
@@ -235,6 +245,13 @@ class LogLoader {
     }
 
     return endOffset;
+  }
+
+  /** Returns whether offsets are missing before a segment. A lone empty batch ends such a gap. */
+  #followsGap(index: number, endOffset: number): boolean {
+    const previous = this.#foundSegments[index - 1]?.segment;
+    const { baseOffset } = this.#foundSegments[index]!.segment;
+    return endOffset < baseOffset || previous?.sizeBytes === BATCH_HEADER_BYTES;
   }
 
   /** Sets aside the segments from `index` on, and returns `endOffset`. */
@@ -306,14 +323,35 @@ class LogLoader {
     if (isBehind) await this.#removeFrom(0);
     if (this.#foundSegments.length > 0) return logEndOffset;
     const start = Math.max(logStartOffset, isBehind ? logStartOffset : logEndOffset);
-    const segment = Segment.create(context, start);
+    this.#addSegment(start);
+    producers.reset(start);
+    if (isBehind) await context.disk.syncFolder(context.directory);
+    return start;
+  }
+
+  /** Continues a log that ends too early at `endOffsetMin`. Returns the log end offset. */
+  async #skipLostOffsets(logEndOffset: number): Promise<number> {
+    const { endOffsetMin = 0 } = this.#options;
+    if (logEndOffset >= endOffsetMin) return logEndOffset;
+
+    await carryProducersTo(endOffsetMin, this.#options);
+    // An empty segment may have the name of the new one.
+    const last = this.#foundSegments.at(-1)!.segment;
+    if (last.baseOffset === endOffsetMin - 1) this.#foundSegments.pop()!.segment.close();
+    await writeEmptyBatch(this.#addSegment(endOffsetMin - 1), this.#options);
+    this.#addSegment(endOffsetMin);
+
+    this.#skippedFrom = logEndOffset;
+    return endOffsetMin;
+  }
+
+  #addSegment(baseOffset: number): Segment {
+    const segment = Segment.create(this.#options.context, baseOffset);
     this.#foundSegments.push({
       segment,
       files: { logBytes: 0, indexBytes: 0, timeIndexBytes: 0, transactionIndexBytes: 0 },
     });
-    producers.reset(start);
-    if (isBehind) await context.disk.syncFolder(context.directory);
-    return start;
+    return segment;
   }
 
   async #removeFrom(index: number): Promise<void> {

@@ -33,6 +33,8 @@ export interface LogOptions {
   readonly acceptsGaps?: boolean;
   /** With `acceptsGaps`, a gap that ends at or below this checkpointed offset is kept too. */
   readonly highWatermark?: number;
+  /** A log that ends earlier continues at this offset, so that no offset is used twice. */
+  readonly endOffsetMin?: number;
   /** Moves the segments after a truncation out of the log. Without it, recovery deletes them. */
   readonly setAside?: (segments: readonly Pick<Segment, "path" | "baseOffset">[]) => Promise<void>;
   /** Copies the valid batches that follow damage in a segment, before recovery truncates it. */

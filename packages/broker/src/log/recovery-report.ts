@@ -9,6 +9,8 @@ export interface RecoveryReport {
   readonly truncatedFrom: number | undefined;
   /** The number of non-empty segments after `truncatedFrom`, which were moved out of the log. */
   readonly segmentsSetAside: number;
+  /** The end offset of the remaining records, if the log was continued at `endOffsetMin`. */
+  readonly skippedFrom: number | undefined;
   readonly indexesRebuilt: number;
   /**
    * Names of the `.deleted`, `.cleaned` and `.swap` files and orphaned indexes that were cleaned

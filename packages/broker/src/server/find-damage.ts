@@ -11,6 +11,8 @@
  * A power loss violates none of these, except that it can leave a gap just after a segment roll. No
  * checkpoint is lowered here, so a crash during the check leaves the evidence for the next start.
  *
+ * A partition without another replica continues at its checkpointed end, so no offset is reused.
+ *
  * Not detected: loss above the last checkpoint, corruption in segments that are not read, and a
  * middle segment of a compacted log that is missing together with its indexes.
  */
@@ -81,10 +83,9 @@ export async function findDamage(check: DamageCheck): Promise<DamageReport> {
   logs.checkDescriptors(assigned);
   await forEachConcurrently(assigned, logs.openConcurrency, async (replica) => {
     const partitionDir = dirsByName.get(nameOf(replica));
-    const damage =
-      partitionDir?.topicId === replica.topicId
-        ? await checkLog(check, replica).catch((error: unknown) => postpone(replica, error))
-        : checkMissing(check, replica, partitionDir);
+    const damage = await checkReplica(check, replica, partitionDir).catch((error: unknown) =>
+      postpone(replica, error),
+    );
     if (damage === undefined && !lastIncarnation.isUnknown && !check.isJournalLost) return;
     damaged.push(replica);
     if (damage === undefined) return;
@@ -184,6 +185,27 @@ function consequenceOf(replica: AssignedReplica, partitionDir: FoundPartition | 
   return "This replica will copy the records from the leader, and cannot become leader while another replica may have more records.";
 }
 
+async function checkReplica(
+  check: DamageCheck,
+  replica: AssignedReplica,
+  partitionDir: FoundPartition | undefined,
+): Promise<string | undefined> {
+  const { checkpoints } = check.logs;
+  const name = nameOf(replica);
+  const isOfOtherTopic = (partitionDir?.topicId ?? replica.topicId) !== replica.topicId;
+  // After a quorum rebuild, another broker may still have the records.
+  const keepsEnd = !isReplicated(replica) && !isRebuilt(replica.image) && !isOfOtherTopic;
+  if (keepsEnd) checkpoints.keepEndOffset(name);
+  if (partitionDir?.topicId === replica.topicId) return await checkLog(check, replica);
+
+  const missing = checkMissing(check, replica, partitionDir);
+  if (missing === undefined || checkpoints.offsetsOf(name).endOffsetMin === 0) return missing;
+
+  // Recreate the log now, before the entries of missing logs are removed from the checkpoints.
+  const log = await check.logs.open(replica, check.configOf(replica.topic));
+  return `${missing} New records start at offset ${log.logEndOffset}.`;
+}
+
 function checkMissing(
   check: DamageCheck,
   replica: AssignedReplica,
@@ -193,7 +215,9 @@ function checkMissing(
   if (partitionDir?.topicId !== undefined)
     return checkTopicIdMismatch(check, replica, partitionDir);
   const name = nameOf(replica);
-  const isCheckpointed = logs.checkpoints.offsetOf("recoveryPoint", name) !== undefined;
+  const isCheckpointed =
+    logs.checkpoints.offsetOf("recoveryPoint", name) !== undefined ||
+    logs.checkpoints.offsetsOf(name).endOffsetMin > 0;
   // Only a replicated log is listed as soon as it is created.
   const isCheckpointLost = !logs.checkpoints.hasValidLogList && isReplicated(replica);
   const isExpected =
@@ -294,6 +318,8 @@ function logGaps(check: DamageCheck, replica: ReplicaId, log: Log): void {
   const gaps = log.layout
     .findGaps()
     .filter(({ startOffset, endOffset }) => endOffset > Math.max(startOffset, log.logStartOffset))
+    // `checkEnd` reports the offsets that this start has skipped.
+    .filter(({ startOffset }) => startOffset !== log.recovery.skippedFrom)
     .map(({ startOffset, endOffset }) => `offsets ${startOffset} to ${endOffset - 1} are missing.`);
   const gapProblems = gaps.length > 0 ? gaps : [checkOrphans(log)];
   for (const damage of [checkStart(check, replica, log), ...gapProblems]) {
@@ -342,12 +368,13 @@ function checkStart({ logs }: DamageCheck, replica: ReplicaId, log: Log): string
 /**
  * Finds a missing segment by its orphaned index, since offset gaps are normal in a compacted log.
  */
-function checkOrphans({ recovery: { leftovers }, layout, logEndOffset }: Log): string | undefined {
+function checkOrphans({ recovery, layout, logEndOffset }: Log): string | undefined {
+  const { leftovers, skippedFrom: endOffset = logEndOffset } = recovery;
   if (leftovers.some((name) => name.endsWith(SWAP_SUFFIX))) return undefined;
   const offset = leftovers
     .filter((name) => name.endsWith(INDEX_SUFFIX))
     .map((name) => parseOffsetFileName(name)?.offset ?? -1)
-    .filter((each) => layout.firstOffset < each && each < logEndOffset)
+    .filter((each) => layout.firstOffset < each && each < endOffset)
     .find((each) => !leftovers.includes(offsetFileName(each, LOG_SUFFIX + DELETED_SUFFIX)));
   return offset === undefined ? undefined : `the segment at offset ${offset} is missing.`;
 }
@@ -357,6 +384,10 @@ function checkEnd(
   replica: AssignedReplica,
   log: Log,
 ): string | undefined {
+  const { skippedFrom } = log.recovery;
+  if (skippedFrom !== undefined)
+    return `the log ends at offset ${skippedFrom}, but had reached offset ${log.logEndOffset}, where new records will start.`;
+
   const name = nameOf(replica);
   const recoveryPoint = logs.checkpoints.offsetOf("recoveryPoint", name) ?? 0;
   // Trust the checkpointed high watermark only if it could not have passed the synced offset.

@@ -439,7 +439,7 @@ export class Logs {
     // A new or clean log waits for no I/O, so thousands in a row would block health checks.
     if (this.#byName.size >= LOADS_WITHOUT_YIELDING) await runtime.clock.after(0);
 
-    const highWatermark = this.checkpoints.offsetOf("highWatermark", name) ?? 0;
+    const offsets = this.checkpoints.offsetsOf(name);
     const savedKind = options.acceptsGaps === true ? "detached" : "damaged";
     const log = await Log.open({
       ...replica,
@@ -447,13 +447,11 @@ export class Logs {
       runtime,
       logger,
       directory: path,
-      highWatermark,
+      ...offsets,
       setAside: (segments) => this.#setAsideSegments(replica, segments, savedKind),
       // `openTruncated` does not set `acceptsGaps`, and has already copied the whole segment.
       saveTail:
         "acceptsGaps" in options ? (rest) => this.#saveTail(name, rest, savedKind) : undefined,
-      logStartOffset: this.checkpoints.offsetOf("logStart", name) ?? 0,
-      cleanedOffset: this.checkpoints.offsetOf("cleanedOffset", name),
       // Worker threads cannot access an in-memory disk.
       recoveryWorkers: runtime.disk.outlivesProcess === true ? this.#recoveryWorkers : undefined,
       tail,
@@ -480,7 +478,7 @@ export class Logs {
         "Restart the broker so that it registers an unclean shutdown and repairs the log.";
       throw new CorruptLogError(`${name}: ${damage}`, { path, hint });
     }
-    log.updateHighWatermark(Math.min(highWatermark, log.logEndOffset));
+    log.updateHighWatermark(Math.min(offsets.highWatermark, log.logEndOffset));
     this.#byName.set(name, { ...replica, log });
     return log;
   }

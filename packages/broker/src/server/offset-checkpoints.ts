@@ -3,7 +3,7 @@ import { readOffsetCheckpoint, writeOffsetCheckpoint } from "../log/checkpoint-f
 import type { PartitionOffset } from "../log/checkpoint-file.ts";
 import { deferIfInUse } from "../log/defer-if-in-use.ts";
 import { tryWriteUnlessDiskFull } from "../log/disk-full.ts";
-import type { Log } from "../log/log.ts";
+import type { Log, LogOptions } from "../log/log.ts";
 import { removeFiles } from "../log/segment-removal.ts";
 
 /** Kafka's checkpoint files, in the order in which they are written. */
@@ -59,6 +59,8 @@ export class OffsetCheckpoints {
   readonly #written = new Map<Checkpoint, ReadonlyMap<string, PartitionOffset>>();
   /** Upper bounds on the entries of logs that are being truncated. */
   readonly #ceilings = new Map<string, number>();
+  /** The logs that must not end below their entries. */
+  readonly #keptEnds = new Set<string>();
   /** Writes that have not started yet. Later callers share them. */
   readonly #queued = new Map<Checkpoint, Promise<void>>();
   #pause: { readonly timer: Timer; isWriteDue: boolean } | undefined;
@@ -81,6 +83,26 @@ export class OffsetCheckpoints {
 
   offsetOf(checkpoint: Checkpoint, name: string): number | undefined {
     return this.#offsets.get(checkpoint)!.get(name)?.offset;
+  }
+
+  /** Makes a log that has lost its last records open at its checkpointed end offset. */
+  keepEndOffset(name: string): void {
+    this.#keptEnds.add(name);
+  }
+
+  /** Returns the offsets with which a log is opened. */
+  offsetsOf(
+    name: string,
+  ): Pick<LogOptions, "logStartOffset" | "cleanedOffset"> &
+    Required<Pick<LogOptions, "highWatermark" | "endOffsetMin">> {
+    const highWatermark = this.offsetOf("highWatermark", name) ?? 0;
+    const endOffset = Math.max(highWatermark, this.offsetOf("recoveryPoint", name) ?? 0);
+    return {
+      highWatermark,
+      endOffsetMin: this.#keptEnds.has(name) ? endOffset : 0,
+      logStartOffset: this.offsetOf("logStart", name) ?? 0,
+      cleanedOffset: this.offsetOf("cleanedOffset", name),
+    };
   }
 
   /** Writes the checkpoints sequentially, skipping those that have not changed. */
