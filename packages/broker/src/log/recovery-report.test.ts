@@ -10,6 +10,7 @@ const untouched: RecoveryReport = {
   bytesVerified: 1000,
   bytesTruncated: 0,
   truncatedFrom: undefined,
+  skippedFrom: undefined,
   segmentsSetAside: 0,
   indexesRebuilt: 0,
   leftovers: [],
