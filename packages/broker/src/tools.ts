@@ -65,6 +65,8 @@ export {
   type ControllerSettings,
 } from "./config/controller-settings.ts";
 export { configResourceTypes } from "./metadata/configs-image.ts";
+export type { MetadataImage } from "./metadata/metadata-image.ts";
+export { appendToTopics } from "./server/backup/append-to-topics.ts";
 export { listBackupFiles } from "./server/backup/backup-files.ts";
 export {
   checkStandaloneDirectory,
@@ -77,6 +79,7 @@ export {
   type Cut,
   type CutPaths,
 } from "./server/backup/cut.ts";
+export { DamagedBatches, type DamagedBatch } from "./server/backup/damaged-batches.ts";
 export { expiredTopics } from "./server/backup/expired-topics.ts";
 export { skipIssuedIds } from "./server/backup/skip-issued-ids.ts";
 export { LOCK, RESTORE_DIRECTORY, lockDirectory } from "./server/data-directory/data-directory.ts";

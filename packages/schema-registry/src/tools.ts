@@ -9,6 +9,8 @@ export type { SchemaId, SchemaSource, SchemaType, SchemaVersion } from "./client
 export { jsonOf } from "./serdes/avro/avro-json.ts";
 export type { Decode } from "./serdes/codec.ts";
 export { findSchemaId, schemaHeaderName } from "./serdes/wire-format.ts";
+export { highestIdIn, idFloorRecords, restoredIdFloor } from "./store/id-floor.ts";
+export { startIdsAtClock } from "./store/start-ids-at-clock.ts";
 
 /** Loads the printer of TypeScript types, which needs all three codec libraries. */
 export function loadTypePrinter(): Promise<typeof import("./typescript/print-types.ts")> {

@@ -39,7 +39,11 @@ export const restoreDeclaration = {
       default: "./naru-data",
       doc: "Empty or missing directory to restore into.",
     },
-    { name: "check", kind: "switch", doc: "Verify the archive, and write nothing." },
+    {
+      name: "check",
+      kind: "switch",
+      doc: "Verify the archive and its records, and write nothing.",
+    },
   ],
   examples: [
     { line: "naru restore naru.tar", doc: "Restore into ./naru-data." },

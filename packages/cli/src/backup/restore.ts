@@ -1,5 +1,6 @@
 import * as fs from "node:fs";
 import { resolve } from "node:path";
+import { DamagedBatches, type DamagedBatch } from "@naru/broker/tools";
 import { dateAt } from "@naru/runtime/node";
 import type { Io } from "../io.ts";
 import { isRoot } from "../preserve-file-owner.ts";
@@ -12,6 +13,7 @@ import { RestoredDirectory } from "./restored-directory.ts";
 import { withCleanup } from "./with-cleanup.ts";
 
 const DAY_MS = 86_400_000;
+const LISTED_PARTITIONS_MAX = 20;
 
 /** Runs `restore`, which verifies an archive and extracts it into an empty data directory. */
 export async function restore(
@@ -28,24 +30,40 @@ export async function restore(
     await directory?.begin(cleanup);
 
     let progress: CopyProgress;
+    let damage!: DamagedBatches;
     const contents = await readArchive(openInput(options.file, io), {
       onContents({ files }) {
         progress = new CopyProgress(io, runtime.clock, files);
+        damage = new DamagedBatches(files);
       },
       async onFile(file, chunks) {
-        if (directory !== undefined) await directory.write(file, progress.count(chunks));
-        else for await (const _ of progress.count(chunks));
+        const verified = damage.verify(file, progress.count(chunks));
+        if (directory !== undefined) await directory.write(file, verified);
+        else for await (const _ of verified);
       },
     });
 
     if (directory === undefined) {
+      if (damage.found.length > 0) {
+        throw new Error(
+          `${describeDamage(damage.found)}Keep your earlier archives. ` +
+            "'naru restore' without --check restores this one, including the damage.",
+        );
+      }
       io.err(`The archive is intact: ${describeContents(contents)}.`);
       return 0;
     }
 
-    const expired = await directory.complete(contents);
+    const { expired, warnings } = await directory.complete(contents);
     io.err(`Restored ${describeContents(contents)} into ${path}.`);
     printAdvice(path, expired, io);
+    for (const warning of warnings) io.err(warning);
+    if (damage.found.length > 0) {
+      io.err(
+        `Warning: ${describeDamage(damage.found)}Consumers cannot read these batches, and the ` +
+          'broker may not start. See "What to do" in docs/operating/damaged-data.md.',
+      );
+    }
     return 0;
   });
 }
@@ -67,9 +85,19 @@ function describeContents({ createdMs, files }: ArchiveContents): string {
   return `${describeFiles(files)} from ${dateAt(createdMs).toISOString()}`;
 }
 
+function describeDamage(found: readonly DamagedBatch[]): string {
+  const lines = found
+    .slice(0, LISTED_PARTITIONS_MAX)
+    .map(
+      ({ partition, offset, file, position, problem }) =>
+        `  ${partition} at offset ${offset}: the batch at byte ${position} of ${file} ${problem}.\n`,
+    );
+  return `The data directory had damaged records in ${found.length} partition(s) when it was backed up:\n${lines.join("")}`;
+}
+
 function printAdvice(path: string, expired: readonly string[], io: Io): void {
   io.err(
-    "Restart all clients, because offsets and schema IDs that were issued after the backup will be reused. " +
+    "Restart all clients, because offsets that were issued after the backup will be reused. " +
       "Passwords and ACLs are those of the backup. Restore any secure directory separately.",
   );
   io.err(

@@ -27,6 +27,7 @@ import {
 import type { Runtime } from "@naru/runtime";
 import { isRoot } from "../preserve-file-owner.ts";
 import type { ArchiveContents, Chunks } from "./archive.ts";
+import { skipSchemaIds } from "./skip-schema-ids.ts";
 import type { Cleanup } from "./with-cleanup.ts";
 
 const SYNC_CONCURRENCY = 16;
@@ -77,8 +78,11 @@ export class RestoredDirectory {
     }
   }
 
-  /** Makes the directory startable. Returns the topics that have expired records. */
-  async complete({ createdMs, files }: ArchiveContents): Promise<string[]> {
+  /** Makes the directory startable. Returns the topics with expired records, and any warnings. */
+  async complete({
+    createdMs,
+    files,
+  }: ArchiveContents): Promise<{ expired: string[]; warnings: string[] }> {
     const staging = this.#staging;
 
     for (const { name, modifiedMs } of files) {
@@ -87,6 +91,7 @@ export class RestoredDirectory {
       fs.lutimesSync(`${staging}/${name}`, seconds, seconds);
     }
     const image = await skipIssuedIds(this.#runtime, staging, createdMs);
+    const warnings = await skipSchemaIds(this.#runtime, staging, image, createdMs);
     const expired = await expiredTopics(this.#runtime, staging, image);
 
     const names = fs.readdirSync(staging, { recursive: true, encoding: "utf8" });
@@ -95,7 +100,7 @@ export class RestoredDirectory {
     await forEachConcurrently(paths, SYNC_CONCURRENCY, (path) => this.#sync(path));
 
     await this.#moveUp();
-    return expired;
+    return { expired, warnings };
   }
 
   async #moveUp(): Promise<void> {

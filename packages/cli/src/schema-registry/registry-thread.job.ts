@@ -3,6 +3,7 @@ import { parentPort, workerData } from "node:worker_threads";
 import type { LogLevel } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
 import { startSchemaRegistry } from "@naru/schema-registry";
+import { startIdsAtClock } from "@naru/schema-registry/tools";
 import { addressText } from "../name-of.ts";
 import { kafkaAuthenticator } from "./kafka-authenticator.ts";
 import type { RegistryThreadData } from "./registry-thread.ts";
@@ -15,6 +16,7 @@ async function serve({
   logPort,
   publicHost,
   subjectAcls,
+  isInMemory,
   port = REGISTRY_PORT,
 }: RegistryThreadData): Promise<void> {
   const runtime = nodeRuntime();
@@ -33,14 +35,17 @@ async function serve({
     runtime.crypto.isEqual(Buffer.from(password), Buffer.from(consolePassword));
   const logAt = (level: LogLevel) => (message: string) => logPort.postMessage([level, message], []);
 
+  const logger = {
+    error: logAt("error"),
+    warn: logAt("warn"),
+    info: logAt("info"),
+    debug: logAt("debug"),
+  };
+
+  if (isInMemory) await startIdsAtClock({ ...client, logger, runtime }, SCHEMAS_TOPIC);
   const registry = await startSchemaRegistry({
     ...client,
-    logger: {
-      error: logAt("error"),
-      warn: logAt("warn"),
-      info: logAt("info"),
-      debug: logAt("debug"),
-    },
+    logger,
     runtime,
     tls,
     port,

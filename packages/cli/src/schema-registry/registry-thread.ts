@@ -21,6 +21,8 @@ export interface RegistryThreadData extends ConsoleClients {
   /** The advertised host name. Without one, the registry listens on localhost. */
   readonly publicHost: string | undefined;
   readonly subjectAcls: boolean;
+  /** Whether the cluster forgets its schemas when it stops. */
+  readonly isInMemory: boolean;
   readonly tls: TlsOptions | undefined;
   /** Receives `[level, message]`, so that --log-level and --log-format apply to the registry. */
   readonly logPort: MessagePort;
@@ -55,6 +57,7 @@ export async function withRegistry(
     logPort: logPortOf(componentLogger(io.logger, "schema-registry")),
     port: options.schemaRegistryPort,
     subjectAcls: options.subjectAcls,
+    isInMemory: options.memory,
     publicHost: options.host[0],
   };
   const thread = new Worker(
