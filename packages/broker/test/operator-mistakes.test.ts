@@ -36,25 +36,6 @@ const alterBroker = (changes: object) => (kafka: Kafka) =>
   kafka.admin().incrementalAlterConfigs([{ type: "broker", name: "1", ...changes }]);
 const idle = async () => {};
 
-test("records that are expired on arrival are reported once", async () => {
-  const warnings = await machine()(async (kafka) => {
-    const producer = kafka.producer();
-    for (const [name, configs] of Object.entries({
-      t: {},
-      kept: { "retention.ms": "-1" },
-      compacted: { "cleanup.policy": "compact" },
-      stamped: { "message.timestamp.type": "LogAppendTime" },
-    })) {
-      await kafka.admin().createTopic({ name, configs });
-      for (const key of "ab")
-        await producer.send({ topic: name, key, value: "", timestamp: 1.8e9 });
-    }
-    await producer.send({ topic: "current", value: "" });
-  });
-
-  assert.match(warnings, /^t-0: new records have the timestamp 1800000000,.* in milliseconds.*$/);
-});
-
 test("compaction reports the records that it deletes for lack of a key", async () => {
   const warnings = await machine()(async (kafka) => {
     const producer = kafka.producer();

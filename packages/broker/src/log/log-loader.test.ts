@@ -55,6 +55,7 @@ for (const [options, segmentsVerified, batchCount] of [
       bytesTruncated: 0,
       truncatedFrom: undefined,
       segmentsSetAside: 0,
+      skippedFrom: undefined,
       indexesRebuilt: 0,
       leftovers: [],
       elapsedMs: 0,
