@@ -66,6 +66,7 @@ export const backupLedger: Suite = {
       const after = { ...load.progress };
 
       fs.rmSync(restored, { recursive: true, force: true });
+      await cliOutput(["restore", archive, "--check"]);
       await cliOutput(["restore", archive, "--data-dir", restored]);
       await using broker = await start({ directory: restored, settings: restoredSettings });
       await verify(broker, before, after);

@@ -101,7 +101,7 @@ export const restartReproductions: readonly RestartReproduction[] = [
     },
   },
   {
-    behaviour: "a partition whose segment files were removed resumes at its log start offset",
+    behaviour: "a partition whose segment files were removed keeps its log start offset",
     report: "apache/kafka#6652",
     shutdown: "stop",
     async before({ connection }) {
@@ -114,7 +114,9 @@ export const restartReproductions: readonly RestartReproduction[] = [
     },
     async after({ connection }) {
       assert.equal(await offsetAt(connection, partitionZero("emptied"), EARLIEST), 3);
-      assert.equal(await append(connection, partitionZero("emptied"), batchAt([6])), 3);
+      // Apache Kafka reuses the lost offsets, and Naru continues after them.
+      const offset = await append(connection, partitionZero("emptied"), batchAt([6]));
+      assert.ok(offset === 3 || offset === 5, `the next offset is ${offset}`);
     },
   },
   {

@@ -124,6 +124,13 @@ test("open mode 'existing' fails on a missing file, 'new' fails on an existing o
   disk.open(name, { mode: "any" }).close();
 });
 
+test("a modification time is set to the millisecond", () => {
+  const file = disk.open(at("dated"), { mode: "new" });
+  file.setModifiedTime(1_767_225_600_123);
+  file.close();
+  assert.equal(disk.stat(at("dated"))!.modifiedMs, 1_767_225_600_123);
+});
+
 test("directories can be created with parents, listed, renamed, synced and removed", async () => {
   disk.makeFolder(at("a/b"));
   fs.writeFileSync(at("a/z"), "zz");
