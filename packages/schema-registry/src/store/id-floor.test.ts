@@ -5,7 +5,7 @@ import { RegistryState } from "./registry-state.ts";
 import { INT32_MAX } from "./schema-records.ts";
 
 const DAY_MS = 86_400_000;
-const backupMs = Date.UTC(2027, 0);
+const backupMs = 1_798_761_600_000;
 
 test("the floor of a restore rises by one each second, also above imported IDs", () => {
   for (const maxId of [0, 500, 900_000_000]) {
@@ -20,7 +20,7 @@ test("the floor of a restore rises by one each second, also above imported IDs",
 
 test("a wrong clock neither lowers the IDs of a restore nor uses them up", () => {
   assert.equal(restoredIdFloor({ maxId: 7, backupMs, nowMs: 0 }), 8);
-  assert.ok(restoredIdFloor({ maxId: 7, backupMs, nowMs: Date.UTC(2200, 0) }) < 1.1e9);
+  assert.ok(restoredIdFloor({ maxId: 7, backupMs, nowMs: backupMs + 60_000 * DAY_MS }) < 1.1e9);
 });
 
 test("the floor of an in-memory registry rises each millisecond, and wraps within an int32", () => {
