@@ -40,6 +40,12 @@ export const brokerFaults = {
     await cluster.sim.clock.after(durationMs);
     await cluster.start(broker);
   },
+
+  async "hanging disk"({ cluster, broker, durationMs }) {
+    const heal = cluster.disk(broker).hang();
+    await cluster.sim.clock.after(durationMs);
+    heal();
+  },
 } as const satisfies Record<string, (context: FaultContext) => Promise<void>>;
 
 export type BrokerFault = keyof typeof brokerFaults;

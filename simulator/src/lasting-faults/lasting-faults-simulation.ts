@@ -147,7 +147,7 @@ async function injectFaults({ cluster, report }: World, seed: number): Promise<v
     await restorePreferredLeaders(cluster);
     await clock.after(random.integer(HEALTHY_MS_MAX));
 
-    // Any three consecutive seeds cover all faults.
+    // Any four consecutive seeds cover all faults.
     const name = index === 0 ? names[seed % names.length]! : pick(random, names);
     const broker = pick(random, BROKERS);
     const durationMs = FAULT_MS_MIN + random.integer(FAULT_MS_MAX - FAULT_MS_MIN);

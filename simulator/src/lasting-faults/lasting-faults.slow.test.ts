@@ -4,7 +4,7 @@ import { bySize } from "@naru/harness/test-size";
 import { simulateLastingFaults } from "./lasting-faults-simulation.ts";
 
 /** A seed that is known to show every violation. A code change can alter it, so more may run. */
-const FIRST_FAILING_SEED = 4;
+const FIRST_FAILING_SEED = 6;
 const SEED_COUNT_MAX = 40;
 
 const seedCount = bySize({ small: 1, medium: 2, large: 24 });

@@ -6,7 +6,12 @@ import { RESERVE_REACHED } from "../log/disk-reserve.ts";
 import { isActive } from "../metadata/brokers-image.ts";
 import { changedPartitions, type MetadataDelta } from "../metadata/metadata-delta.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
-import { LOST_DIRECTORY, lostReplicas, type PartitionImage } from "../metadata/partition-image.ts";
+import {
+  LOST_DIRECTORY,
+  lostReplicas,
+  NO_LEADER,
+  type PartitionImage,
+} from "../metadata/partition-image.ts";
 import type { Partition } from "../partition/partition.ts";
 import type { Replicas } from "../partition/replicas.ts";
 import { assignDirectory, type ReplicaId } from "./assign-directory.ts";
@@ -67,6 +72,7 @@ export class OfflineReplicas {
   #isReviewRequested = false;
   #isDiskWritable = true;
   #isProbing = false;
+  #hasLoggedHang = false;
   #isClosed = false;
 
   constructor(options: OfflineReplicasOptions) {
@@ -105,9 +111,52 @@ export class OfflineReplicas {
     this.#reviewLater();
   }
 
+  /** Takes every replica offline that its partition can spare. Call it while the disk hangs. */
+  resignAll(reason: string): void {
+    const { image, logger } = this.#options;
+    const resigning: WatchedPartition[] = [];
+    for (const { name: topic, id: topicId, partitions } of image().topics.all()) {
+      for (const [index, partition] of partitions) {
+        const replica = { topic, topicId, partition: index };
+        if (!this.#canGoOffline(replica, partition)) continue;
+
+        const watched = this.#watch(replica);
+        if (watched.resignedEpoch === partition.partitionEpoch) continue;
+        watched.resignedEpoch = partition.partitionEpoch;
+        watched.isAtReserve = false;
+        resigning.push(watched);
+      }
+    }
+
+    if (!this.#hasLoggedHang) {
+      logger.warn(
+        `This broker's disk hangs: ${reason}. Its replicas leave their ISRs wherever other ` +
+          "replicas can continue, and catch up when the disk responds again. Check the disk.",
+      );
+    }
+    this.#hasLoggedHang = true;
+    this.#isDiskWritable = false;
+
+    // If the request fails, the next call retries it.
+    this.#assign(LOST_DIRECTORY, resigning).catch(() => {
+      for (const watched of resigning) watched.resignedEpoch = -1;
+    });
+    this.#reviewLater();
+  }
+
   close(): void {
     this.#isClosed = true;
     this.#timer?.cancel();
+  }
+
+  /** A replica outside the ISR goes offline too, or it could rejoin an idle partition. */
+  #canGoOffline(replica: ReplicaId, partition: PartitionImage): boolean {
+    const { brokerId } = this.#options.identity();
+    const { leader, replicas, isr } = partition;
+    if (isr.includes(brokerId)) return this.#canLeaveIsr(replica, partition);
+
+    const isOnline = replicas.includes(brokerId) && !lostReplicas(partition).includes(brokerId);
+    return isOnline && leader !== NO_LEADER;
   }
 
   #canLeaveIsr({ topic, isAtReserve }: WatchedPartition, { leader, isr }: PartitionImage): boolean {
@@ -159,7 +208,8 @@ export class OfflineReplicas {
   }
 
   #reviewLater(): void {
-    if (this.#timer !== undefined || this.#watched.size === 0 || this.#isClosed) return;
+    const isIdle = this.#watched.size === 0 && !this.#hasLoggedHang;
+    if (this.#timer !== undefined || isIdle || this.#isClosed) return;
     this.#timer = this.#options.clock.schedule(REVIEW_INTERVAL_MS, () => {
       this.#timer = undefined;
       void this.#probeDisk();
@@ -172,7 +222,11 @@ export class OfflineReplicas {
     this.#isProbing = true;
     this.#isDiskWritable = await this.#options.probeDisk();
     this.#isProbing = false;
-    if (this.#isDiskWritable) await this.#review();
+    if (!this.#isDiskWritable) return;
+
+    if (this.#hasLoggedHang) this.#options.logger.info("The disk responds again.");
+    this.#hasLoggedHang = false;
+    await this.#review();
   }
 
   async #runSteps(watched: readonly WatchedPartition[]): Promise<void> {

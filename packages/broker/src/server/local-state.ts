@@ -9,12 +9,14 @@ import { HotTail } from "../log/hot-tail.ts";
 import { ProducerLimit } from "../log/producer-limit.ts";
 import { SavedRecords } from "../log/saved-records.ts";
 import { WriteScheduler } from "../log/write-scheduler.ts";
+import type { MetadataDelta } from "../metadata/metadata-delta.ts";
 import { Replicas } from "../partition/replicas.ts";
 import type { ReplicaId } from "../replication/assign-directory.ts";
 import { FollowerTruncation } from "../replication/follower-truncation.ts";
 import { BackupRequests } from "./backup/backup-requests.ts";
 import { clusterNodeError, hasOtherBrokers } from "./backup/check-single-broker.ts";
 import { ClusterConfigs } from "./cluster-configs.ts";
+import { DiskWatch } from "./disk-watch.ts";
 import { logPartitionChanges } from "./log-partition-changes.ts";
 import { Logs, nameOf } from "./logs.ts";
 import { MetadataPublisher } from "./metadata-publisher.ts";
@@ -56,12 +58,17 @@ export function createLocalState(options: LocalStateOptions): LocalState {
   const { directory, controller } = data;
   const { nodeId } = directory;
   const { clock } = runtime;
+  const { diskWatch = new DiskWatch(clock) } = data;
 
   const { staticConfig } = settings.layers;
   const configs = new ClusterConfigs({ staticConfig, nodeId, image: controller.image });
   const onUnwritable = (replica: ReplicaId, reason: string): void => {
     options.metrics?.storage.markUnwritable();
     replication.offline.resign(replica, reason);
+  };
+  diskWatch.onHanging = (reason) => {
+    options.metrics?.storage.markUnwritable();
+    replication.offline.resignAll(reason);
   };
   const logs = createLogs(options, configs, onUnwritable);
 
@@ -83,7 +90,7 @@ export function createLocalState(options: LocalStateOptions): LocalState {
       image: () => publisher.image,
       topicConfig: (name) => configs.topic(name),
       isEmptied: (replica) => logs.emptiedMarkers.has(replica),
-      probeDisk: async () => logs.reserve?.isReached !== true && (await directory.isWritable()),
+      probeDisk: () => isDiskWritable(data, logs),
     },
   });
 
@@ -94,6 +101,7 @@ export function createLocalState(options: LocalStateOptions): LocalState {
     nodeId,
     replicas,
     logs,
+    diskWatch,
     configs,
     acksAllFlush: settings.config.naruAcksAllFlush === "page-cache" ? "page-cache" : "disk",
     topicMetrics: options.metrics?.topics,
@@ -108,15 +116,24 @@ export function createLocalState(options: LocalStateOptions): LocalState {
     replication.offline.onMetadataUpdate(delta);
 
     // An embedded controller logs these changes itself.
-    if (!hasRemoteController(settings.config)) return;
-    logClusterChanges(delta, metadataLogger);
-    warnOnListenerConflicts(delta, metadataLogger);
-    logPartitionChanges(delta, metadataLogger, nodeId);
+    if (hasRemoteController(settings.config)) logChanges(delta, metadataLogger, nodeId);
   });
 
   const totalRetention = createTotalRetention(options, { configs, logs, replicas, publisher });
   const backups = createBackupRequests(options, logs);
   return { configs, logs, replicas, publisher, replication, totalRetention, backups };
+}
+
+/** A test write on a disk that hangs may complete after minutes, which is no recovery. */
+async function isDiskWritable({ directory, diskWatch }: OpenedData, logs: Logs): Promise<boolean> {
+  if (logs.reserve?.isReached === true || !(await directory.isWritable())) return false;
+  return diskWatch?.isHanging !== true;
+}
+
+function logChanges(delta: MetadataDelta, logger: Logger, nodeId: number): void {
+  logClusterChanges(delta, logger);
+  warnOnListenerConflicts(delta, logger);
+  logPartitionChanges(delta, logger, nodeId);
 }
 
 /** Returns undefined for a broker in memory, which no command can reach. */
@@ -209,7 +226,7 @@ function createLogs(
   if (metrics !== undefined) metrics.storage.reserve = reserve;
 
   return new Logs({
-    runtime,
+    runtime: data.diskWatch?.watch(runtime) ?? runtime,
     logger: componentLogger(logger, "log"),
     directory,
     tail,

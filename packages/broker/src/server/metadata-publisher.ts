@@ -11,6 +11,8 @@
  *   only the metadata loop changes replicas, so each partition sees its changes in order
  *   one LogChanges is in progress at a time, and the next one collects all later commits
  *   a replicated log is in the checkpoint before it accepts a record
+ *   `image` advances while the disk hangs: a replica that waits for the disk keeps its
+ *     state, and gets the latest metadata when its I/O has completed
  */
 import { Fifo, isDiskError, type Clock, type Logger } from "@naru/runtime";
 import {
@@ -27,6 +29,7 @@ import type { Replicas } from "../partition/replicas.ts";
 import type { ReplicaId } from "../replication/assign-directory.ts";
 import type { ReplicaFetchers } from "../replication/replica-fetchers.ts";
 import type { ClusterConfigs } from "./cluster-configs.ts";
+import type { DiskWatch } from "./disk-watch.ts";
 import { forEachConcurrently } from "../log/for-each-concurrently.ts";
 import type { Log } from "../log/log.ts";
 import { idOf, LogChanges } from "./log-changes.ts";
@@ -44,6 +47,7 @@ export interface PublisherOptions {
   readonly nodeId: number;
   readonly replicas: Replicas;
   readonly logs: Logs;
+  readonly diskWatch: DiskWatch;
   readonly configs: ClusterConfigs;
   readonly acksAllFlush: AcksAllFlush;
   /** Replicates the partitions that other brokers lead. */
@@ -58,6 +62,11 @@ export interface PublisherOptions {
   onFailure(error: unknown): void;
 }
 
+interface Listing {
+  /** Whether all replicated logs of a commit are known to be in the checkpoint. */
+  readonly isListed: boolean;
+}
+
 /** Keeps this broker's logs, replicas and configurations consistent with the metadata. */
 export class MetadataPublisher {
   readonly #options: PublisherOptions;
@@ -70,6 +79,8 @@ export class MetadataPublisher {
   #queuedChanges: LogChanges | undefined;
   /** Replicas without a log, because the disk was full when it was to be created. */
   readonly #postponed = new Map<string, ReplicaId>();
+  /** Replicas whose next change waits for a hanging disk, with the I/O that they wait for. */
+  readonly #blocked = new Map<Partition, Promise<void>>();
   #advertised: MetadataImage | undefined;
   #isClosed = false;
   /** The applied metadata. The logs of its newest partitions may not exist yet. */
@@ -96,6 +107,13 @@ export class MetadataPublisher {
   /** Resolves once all commits up to `offset` are applied, including their changes to logs. */
   whenPublished(offset: number): Promise<void> {
     return this.#until(() => this.#completedOffset >= offset);
+  }
+
+  /** Like `whenPublished`, but does not wait for the logs of a hanging disk. */
+  async whenPublishedOrHanging(offset: number): Promise<void> {
+    const { diskWatch } = this.#options;
+    if (!diskWatch.isHanging) await diskWatch.waitUnlessHanging(this.whenPublished(offset));
+    await this.whenInImage(offset);
   }
 
   /** Resolves once `image` has all commits up to `offset`. */
@@ -125,6 +143,7 @@ export class MetadataPublisher {
     this.#stop();
     await this.#metadataLoop;
     await this.#diskWork;
+    await Promise.all(this.#blocked.values());
     for (const changes of [this.#activeChanges, this.#queuedChanges])
       changes?.overdueTimer?.cancel();
     await Promise.all(this.#queuedChanges?.releases ?? []);
@@ -174,7 +193,7 @@ export class MetadataPublisher {
   }
 
   async #apply(delta: MetadataDelta): Promise<void> {
-    const { configs, fetchers, logs, replicas, nodeId } = this.#options;
+    const { configs, fetchers, diskWatch, replicas, nodeId } = this.#options;
     configs.updateImage(delta.image);
     for (const topic of delta.topics.deleted) {
       for (const partition of topic.partitions.keys()) this.#remove(idOf({ topic, partition }));
@@ -188,9 +207,10 @@ export class MetadataPublisher {
       } else if (replicas.byId(topic.id, partition) !== undefined) existing.push(change);
       else this.#create(change);
     }
-    await logs.addToCheckpoint(replicatedIds(existing));
-    await this.#forEachPartition(existing, (change) => this.#applyPartition(change));
-    await fetchers.resize();
+    await this.#forEachPartition(existing, (change, listing) =>
+      this.#applyPartition(change, listing),
+    );
+    if (!diskWatch.isHanging) await fetchers.resize();
 
     this.#applyConfigs(delta);
     this.#publish(delta);
@@ -224,7 +244,7 @@ export class MetadataPublisher {
     next.deleted.push(id);
     const partition = replicas.byId(id.topicId, id.partition);
     if (partition === undefined) return;
-    next.releases.push(fetchers.release(partition));
+    next.releases.push(this.#blocked.get(partition) ?? fetchers.release(partition));
     partition.retire();
     replicas.remove(partition);
   }
@@ -271,11 +291,9 @@ export class MetadataPublisher {
   ): Promise<void> {
     const delta = this.#deltaOf(Array.from(created.values(), idOf));
     const changes = [...changedPartitions(delta)];
-    // A reassignment may have added replicas while the log was created.
-    await this.#options.logs.addToCheckpoint(replicatedIds(changes));
-    await this.#forEachPartition(changes, async (change) => {
+    await this.#forEachPartition(changes, async (change, listing) => {
       const replica = this.#addReplica(change, opened.get(nameOf(idOf(change)))!);
-      await this.#applyPartition(change);
+      await this.#applyPartition(change, listing);
       // This also restores the high watermark of a last ISR member that waits for its election.
       this.#configure(replica);
     });
@@ -284,15 +302,22 @@ export class MetadataPublisher {
     this.#publish(delta);
   }
 
+  /** First lists the logs in the checkpoint, because a reassignment may have added replicas. */
   async #forEachPartition(
     changes: readonly PartitionDelta[],
-    apply: (change: PartitionDelta) => Promise<void>,
+    apply: (change: PartitionDelta, listing: Listing) => Promise<void>,
   ): Promise<void> {
-    const { clock, logs } = this.#options;
+    const { clock, logs, diskWatch } = this.#options;
+    const listed = logs.addToCheckpoint(replicatedIds(changes));
+    const isListed = await diskWatch.waitUnlessHanging(listed);
+    if (!isListed) listed.catch((error: unknown) => this.#fail(error));
+
     for (let at = 0; at < changes.length; at += PARTITIONS_PER_ITERATION) {
       if (at > 0) await clock.after(1);
       const chunk = changes.slice(at, at + PARTITIONS_PER_ITERATION);
-      await forEachConcurrently(chunk, logs.openConcurrency, apply);
+      await forEachConcurrently(chunk, logs.openConcurrency, (change) =>
+        apply(change, { isListed }),
+      );
     }
   }
 
@@ -307,18 +332,48 @@ export class MetadataPublisher {
     this.#postponed.set(name, idOf(change));
   }
 
-  async #applyPartition(change: PartitionDelta): Promise<void> {
+  async #applyPartition(change: PartitionDelta, listing: Listing): Promise<void> {
     const { topic, partition, after } = change;
-    const { replicas, configs, fetchers } = this.#options;
+    const { replicas, configs, fetchers, diskWatch } = this.#options;
     const replica = replicas.byId(topic.id, partition);
-    if (replica === undefined || this.#isClosed) return;
-    if (after.leaderEpoch > replica.leaderEpoch) {
-      // Stop the in-flight fetch, which belongs to the previous leader epoch.
-      await fetchers.release(replica);
-      if (after.leader !== NO_LEADER) await this.#clearMarkers(change, replica);
-    }
+    if (replica === undefined || this.#isClosed || this.#blocked.has(replica)) return;
+
+    const prepared = this.#prepare(change, replica, listing);
+    if (!(await diskWatch.waitUnlessHanging(prepared))) return this.#applyLater(replica, prepared);
+
     replica.applyMetadata(after, configs.topic(topic.name).minInsyncReplicas);
     if (replica.isFollower) fetchers.follow(replica);
+  }
+
+  /** Completes the I/O that must precede a change of a replica. */
+  async #prepare(change: PartitionDelta, replica: Partition, { isListed }: Listing): Promise<void> {
+    const { logs, fetchers } = this.#options;
+    const { leader, leaderEpoch } = change.after;
+    const isNewEpoch = leaderEpoch > replica.leaderEpoch;
+
+    // Stop the in-flight fetch, which belongs to the previous leader epoch.
+    if (isNewEpoch || !isListed) await fetchers.release(replica);
+    if (!isListed) await logs.addToCheckpoint(replicatedIds([change]));
+    if (isNewEpoch && leader !== NO_LEADER) await this.#clearMarkers(change, replica);
+  }
+
+  #applyLater(replica: Partition, prepared: Promise<void>): void {
+    const { topic, topicId, index: partition } = replica;
+    const applyLatest = async (): Promise<void> => {
+      this.#blocked.delete(replica);
+      if (this.#options.replicas.byId(topicId, partition) !== replica) return;
+
+      const delta = this.#deltaOf([{ topic, topicId, partition }]);
+      const changes = [...changedPartitions(delta)];
+      await this.#forEachPartition(changes, (each, listing) => this.#applyPartition(each, listing));
+      this.#publish(delta);
+    };
+
+    const onFailure = (error: unknown): void => this.#fail(error);
+    this.#blocked.set(
+      replica,
+      prepared.then(() => this.#enqueue(applyLatest), onFailure),
+    );
   }
 
   /** Also empties a log that is marked for a rebuild, unless it is in the ISR or the ELR. */

@@ -24,6 +24,7 @@ import { checkOwnsMetadata } from "./data-directory/known-controllers.ts";
 import type { NodeMetrics } from "../metrics/node-metrics.ts";
 import { ControllerMetrics } from "../metrics/controller-metrics.ts";
 import { logClusterChanges } from "./log-cluster-changes.ts";
+import type { DiskWatch } from "./disk-watch.ts";
 import { checkClusterId } from "./check-cluster-id.ts";
 import { unsupportedFinalizedFeatures } from "../metadata/features-image.ts";
 import type { MetadataDelta } from "../metadata/metadata-delta.ts";
@@ -34,6 +35,8 @@ export interface OpenedData {
   readonly controller: ControllerChannel;
   readonly kraftVersion: () => number;
   readonly uncleanElections: UncleanElections;
+  /** Absent with an embedded controller, which could not commit a handover on the same disk. */
+  readonly diskWatch?: DiskWatch;
   /** The address of the embedded controller, if it has a listener. */
   readonly controllerEndpoint?: VoterEndpoint | undefined;
   /** Throws if the active segment of the embedded controller was removed. */

@@ -16,7 +16,7 @@ export function withMetadataWait(
     request: async (call, draft, origin) => {
       const response = await controller.request(call, draft, origin);
       const { offset } = controller.image;
-      if (creationApis.has(call.api.name)) await publisher.whenPublished(offset);
+      if (creationApis.has(call.api.name)) await publisher.whenPublishedOrHanging(offset);
       else if (controllerApiOf(call).awaitsMetadata) await publisher.whenInImage(offset);
       return response;
     },

@@ -32,6 +32,8 @@ export class SimulatedDiskCore {
   readonly #capacityBytes: number;
   #usedBytes = 0;
   #addedLatencyMs = 0;
+  /** Set while the disk hangs: the operations that complete when it heals. */
+  #hung: (() => void)[] | undefined;
   openFileCount = 0;
 
   constructor(options: {
@@ -66,6 +68,16 @@ export class SimulatedDiskCore {
     this.#addedLatencyMs += ms;
     return () => {
       this.#addedLatencyMs -= ms;
+    };
+  }
+
+  /** Blocks all asynchronous operations. Returns a function that lets them complete. */
+  hang(): () => void {
+    assert(this.#hung === undefined, "a disk has one hang at a time");
+    const hung: (() => void)[] = (this.#hung = []);
+    return () => {
+      if (this.#hung === hung) this.#hung = undefined;
+      for (const finish of hung.splice(0)) finish();
     };
   }
 
@@ -114,6 +126,8 @@ export class SimulatedDiskCore {
       if (faultError === undefined) begin();
 
       const finish = (): void => {
+        if (this.#hung !== undefined) return void this.#hung.push(finish);
+
         try {
           this.faults.throwIfCrashed(path);
           this.traceEvent(`${kind} done`, path);

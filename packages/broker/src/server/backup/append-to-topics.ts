@@ -45,7 +45,7 @@ export async function appendToTopics(
   append: TopicAppend,
 ): Promise<Map<string, unknown>> {
   const { nodeId } = readMetaProperties(runtime.disk, path);
-  const configs = new ClusterConfigs({ staticConfig: new Map(), nodeId, image: image.configs });
+  const configs = new ClusterConfigs({ staticConfig: new Map(), nodeId, image });
   const failures = new Map<string, unknown>();
 
   const selected = [];

@@ -5,6 +5,7 @@ import { apis } from "@naru/protocol";
 import type { FetchRequest } from "@naru/protocol/messages/fetch";
 import { silentLogger } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
+import { DiskWatch } from "../disk-watch.ts";
 import { batchesOf, writeLog } from "../metadata-log/logs.fixture.ts";
 import { defaultMetadataLogConfig as config } from "../metadata-log/metadata-snapshots.ts";
 import type { ControllerAddress } from "./controller-address.ts";
@@ -48,7 +49,7 @@ async function follow(log: string, { snapshot = NONE, isFromKafka = false } = {}
     connect: async () => connection,
     confirmLeader() {},
     invalidateLeader() {},
-    updateVoters() {},
+    async updateVoters() {},
     backOff() {},
   } as unknown as ControllerAddress;
   const copy = new MetadataCopy({ runtime, logger: silentLogger, directory, config });
@@ -59,6 +60,7 @@ async function follow(log: string, { snapshot = NONE, isFromKafka = false } = {}
     logger: silentLogger,
     address,
     copy,
+    diskWatch: new DiskWatch(clock),
     onFailure,
     replicaId: -1,
     clusterId: "a",

@@ -7,6 +7,7 @@ import {
   METADATA_COPY_DIRECTORY,
   METADATA_DIRECTORY,
 } from "../data-directory/partition-directories.ts";
+import { DiskWatch } from "../disk-watch.ts";
 import { metadataLogConfigOf } from "../metadata-log/metadata-snapshots.ts";
 import { dataPathOf, type OpenedData } from "../opened-data.ts";
 import { removeRebuildMarker } from "../quorum-rebuild/rebuild-marker.ts";
@@ -45,7 +46,9 @@ export async function joinCluster(
   options: JoinOptions,
   sharedDirectory?: LockedDirectory & { readonly clusterId: string },
 ): Promise<OpenedData> {
-  const { runtime, logger, settings, security } = options;
+  const { logger, settings, security } = options;
+  const diskWatch = new DiskWatch(options.runtime.clock);
+  const runtime = diskWatch.watch(options.runtime);
   const { config } = settings;
   const { nodeId } = config;
   const path = dataPathOf(config);
@@ -63,18 +66,17 @@ export async function joinCluster(
   checkClusterId(config, { owner: "the controller", clusterId });
 
   const node = { runtime, logger, nodeId, clusterId };
-  const copy = new MetadataCopy({
-    ...node,
-    directory: `${path}/${sharedDirectory === undefined ? METADATA_DIRECTORY : METADATA_COPY_DIRECTORY}`,
-    config: metadataLogConfigOf(config),
-  });
+  const copyName = sharedDirectory === undefined ? METADATA_DIRECTORY : METADATA_COPY_DIRECTORY;
+  const logConfig = metadataLogConfigOf(config);
+  const copy = new MetadataCopy({ ...node, directory: `${path}/${copyName}`, config: logConfig });
   const failureAbort = new AbortController();
   const onFailure = (error: unknown): void => {
     failureAbort.abort(error);
     options.onFailure(error);
   };
   const replicaId = sharedDirectory === undefined ? nodeId : -1;
-  const metadata = new FollowedMetadata({ ...node, replicaId, address, copy, onFailure });
+  const followed = { ...node, replicaId, address, copy, diskWatch, onFailure };
+  const metadata = new FollowedMetadata(followed);
 
   const approve = async (meta: MetaProperties | undefined): Promise<void> => {
     if (sharedDirectory === undefined) checkNotVoterId(voterIds, nodeId);
@@ -84,11 +86,8 @@ export async function joinCluster(
     failureAbort.signal.throwIfAborted();
     // Check the image too, because Naru's controller does not advertise features that it lacks.
     checkFeatures(new Map(metadata.image.features.levels), server);
-    await checkNodeId(metadata.image, {
-      network: runtime.network,
-      nodeId,
-      directoryId: meta?.directoryId,
-    });
+    const { network } = runtime;
+    await checkNodeId(metadata.image, { network, nodeId, directoryId: meta?.directoryId });
   };
 
   let directory: DataDirectory | undefined;
@@ -106,21 +105,25 @@ export async function joinCluster(
     await security.start(metadata, { disk: runtime.disk, path });
   } catch (error) {
     await metadata.close();
+    diskWatch.close();
     directory?.release();
     throw error;
   }
-  return openedData(options, { directory, address, metadata });
+  return openedData(options, { directory, address, metadata, diskWatch });
+}
+
+interface Joined {
+  readonly directory: DataDirectory;
+  readonly address: ControllerAddress;
+  readonly metadata: FollowedMetadata;
+  readonly diskWatch: DiskWatch;
 }
 
 function openedData(
-  { runtime, settings: { config }, security }: JoinOptions,
-  {
-    directory,
-    address,
-    metadata,
-  }: { directory: DataDirectory; address: ControllerAddress; metadata: FollowedMetadata },
+  { runtime: { clock }, settings: { config }, security }: JoinOptions,
+  { directory, address, metadata, diskWatch }: Joined,
 ): OpenedData {
-  const remote = new RemoteController({ address, metadata, clock: runtime.clock, config });
+  const remote = new RemoteController({ address, metadata, diskWatch, clock, config });
   const controller = security.hasAuditFile
     ? auditedController(remote, metadata, security.audit)
     : remote;
@@ -128,6 +131,7 @@ function openedData(
   const close = (): Promise<void> => {
     security.close();
     remote.close();
+    diskWatch.close();
     return metadata.close();
   };
   const { uncleanElections } = metadata;
@@ -136,6 +140,7 @@ function openedData(
     directory,
     controller,
     uncleanElections,
+    diskWatch,
     kraftVersion: () => metadata.kraftVersion,
     close,
     abandon: close,
