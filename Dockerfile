@@ -17,7 +17,8 @@ RUN ln -s /opt/naru/node_modules/naru /opt/kafka \
 # Group 0 may write, because OpenShift runs containers with an arbitrary user ID.
 RUN mkdir -p /var/lib/kafka/data \
   && chown -R 1000:0 /var/lib/kafka \
-  && chmod -R g+w /var/lib/kafka
+  && chmod -R g+w /var/lib/kafka \
+  && chmod o= /var/lib/kafka/data
 ENV PATH=/opt/kafka/bin:$PATH
 ENV NARU_LOG_LEVEL=info
 USER 1000

@@ -280,7 +280,7 @@ async function checkMetadataDirMove(cluster: LedgerCluster): Promise<void> {
 function digestsOf(directory: string): string[] {
   return fs
     .readdirSync(directory, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile() && entry.name !== ".lock")
+    .filter((entry) => entry.isFile() && !entry.name.startsWith(".lock"))
     .map(({ parentPath, name }) => path.join(parentPath, name))
     .map((file) => `${file} ${hash("sha1", fs.readFileSync(file))}`);
 }

@@ -14,7 +14,7 @@ import { isErrorNamed } from "./is-error.ts";
 export interface Disk {
   /** True for a real disk, whose files persist after the process exits. */
   readonly outlivesProcess?: boolean;
-  /** Opens a file for reading and appending. */
+  /** Opens a file for reading and appending. Other users get no access to a new file. */
   open(path: string, options: OpenOptions): DiskFile;
   /** Returns a file's or directory's metadata, or undefined if the path does not exist. */
   stat(path: string): DiskEntry | undefined;
@@ -22,7 +22,7 @@ export interface Disk {
   list(path: string): DiskEntry[];
   /** Lists the symbolic links in a directory whose targets do not exist. `list` omits them. */
   danglingLinks(path: string): { readonly name: string; readonly target: string }[];
-  /** Creates a directory and any missing parents. */
+  /** Creates a directory that other users cannot enter, and any missing parents. */
   makeFolder(path: string): void;
   /** Renames an entry, replacing `to` if it exists. Durable once the directory is synced. */
   rename(from: string, to: string): void;
@@ -117,6 +117,11 @@ export interface DiskFile {
 export interface DiskLock {
   /** Releases the lock. */
   release(): void;
+  /**
+   * Lets a child process take Apache Kafka's lock on the same file. Other processes of Naru stay
+   * excluded until `release`.
+   */
+  shareWithChild?(): void;
 }
 
 /** The reason that a disk operation failed. Later releases may add members. */

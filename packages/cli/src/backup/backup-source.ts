@@ -39,7 +39,7 @@ export async function openSource(
   checkNoLinkedPartitions(path);
   checkStandaloneDirectory(runtime.disk, path);
 
-  // The request comes first, because the lock of a broker in another container appears to be free.
+  // The request comes first, because a volume without record locks hides another container's lock.
   const request = new CutRequest(runtime, path);
   cleanup(() => request.release());
 

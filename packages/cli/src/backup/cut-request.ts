@@ -60,6 +60,7 @@ export class CutRequest {
     try {
       const file = this.#runtime.disk.open(this.#request, { mode: "new" });
       try {
+        this.#makeReadable();
         file.append([Buffer.from(this.#id)]);
       } finally {
         file.close();
@@ -67,6 +68,15 @@ export class CutRequest {
     } catch (error) {
       // Another command was first, or the disk is full, which a stopped broker's backup survives.
       if (!isDiskError(error) || !["EEXIST", "ENOSPC"].includes(error.code)) throw error;
+    }
+  }
+
+  /** The broker may run as another user. The request holds only a random ID. */
+  #makeReadable(): void {
+    try {
+      fs.chmodSync(this.#request, 0o644);
+    } catch {
+      // The broker has removed the empty request, or the volume has no modes.
     }
   }
 

@@ -25,6 +25,7 @@ import {
   type BackupFile,
 } from "@naru/broker/tools";
 import type { Runtime } from "@naru/runtime";
+import { closeToOthers, makePrivateDirectory } from "@naru/runtime/node";
 import { isRoot } from "../preserve-file-owner.ts";
 import type { ArchiveContents, Chunks } from "./archive.ts";
 import { skipSchemaIds } from "./skip-schema-ids.ts";
@@ -54,7 +55,8 @@ export class RestoredDirectory {
     this.#checkEmpty();
     this.#assignToOwner([`${this.#path}/${LOCK}`]);
 
-    fs.mkdirSync(this.#staging, { recursive: true });
+    closeToOthers(this.#path);
+    makePrivateDirectory(this.#staging);
     await disk.syncFolder(this.#path);
     if (!fs.lstatSync(this.#staging).isDirectory())
       throw new Error(`${this.#staging} is not a directory. Choose another --data-dir.`);

@@ -12,6 +12,7 @@
 import * as path from "node:path";
 import { METADATA_DIRECTORY, replaceFile, type ControllerSettings } from "@naru/broker/tools";
 import type { Disk, DiskLock } from "@naru/runtime";
+import { closeToOthers } from "@naru/runtime/node";
 
 export interface LocalController {
   readonly nodeId: number;
@@ -65,6 +66,7 @@ export class QuorumDirectory {
       );
     }
     this.#lock = disk.lock(`${this.path}/.lock`);
+    if (disk.outlivesProcess === true) closeToOthers(this.path);
     if (unexpected !== undefined) this.plan = readPlan(disk, `${this.path}/${PLAN_FILE}`);
   }
 

@@ -1,5 +1,6 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
+import { makePrivateDirectory } from "@naru/runtime/node";
 
 /** An incomplete first start leaves node directories, which would pass for an existing cluster. */
 export const MARKER_FILE = "first-start-incomplete";
@@ -17,7 +18,7 @@ export function isFirstStart(dataDir: string | undefined, brokerNames: readonly 
 export function beginFirstStart(dataDir: string | undefined): void {
   if (dataDir === undefined) return;
 
-  fs.mkdirSync(dataDir, { recursive: true });
+  makePrivateDirectory(dataDir);
   fs.writeFileSync(path.join(dataDir, MARKER_FILE), MARKER_TEXT);
 }
 

@@ -140,3 +140,27 @@ test("the names of deleted groups do not displace the points of active groups", 
   }
   assert.equal(history.read("g", { spanMs: DAY_MS }, 300 * HOUR_MS).points.length, 24);
 });
+
+test(
+  "other users cannot read a new or an existing history, whose directory is unchanged",
+  { skip: process.platform === "win32" },
+  (context) => {
+    const umask = process.umask(0);
+    context.after(() => process.umask(umask));
+    const shared = path.join(directory, "public");
+    fs.mkdirSync(shared);
+    const files = (): string[] => fs.readdirSync(shared).map((name) => path.join(shared, name));
+    const modeOf = (file: string): number => fs.statSync(file).mode & 0o777;
+
+    const first = open("public/lag.sqlite");
+    first.add(0, [ROW]);
+    assert.deepEqual(files().map(modeOf), Array(4).fill(0o660));
+    first.close();
+
+    for (const file of files()) fs.chmodSync(file, 0o644);
+    const second = open("public/lag.sqlite");
+    assert.deepEqual(files().map(modeOf), Array(4).fill(0o640));
+    second.close();
+    assert.equal(modeOf(shared), 0o777);
+  },
+);

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import * as fs from "node:fs";
 import * as os from "node:os";
 import * as path from "node:path";
+import { PRIVATE_FILE_MODE } from "@naru/runtime/node";
 
 /**
  * Returns a cluster's history file in the user's state directory. The cluster id last seen at each
@@ -24,7 +25,7 @@ export function historyFileOf(
       id = fs.readFileSync(clusterIdFile, "utf8");
     } else {
       fs.mkdirSync(directory, { recursive: true, mode: 0o700 });
-      fs.writeFileSync(clusterIdFile, id);
+      fs.writeFileSync(clusterIdFile, id, { mode: PRIVATE_FILE_MODE });
     }
   } catch {
     // No id is stored yet, or the directory is not writable, which `HistoryFile` reports.

@@ -8,6 +8,7 @@ import { messageOf } from "../is-error.ts";
 import { diskCall, osCodeOf, toDiskError } from "./node-disk-error.ts";
 import { NodeDiskFile } from "./node-disk-file.ts";
 import { lockFile } from "./node-lock.ts";
+import { makePrivateDirectory, PRIVATE_FILE_MODE } from "./private-files.ts";
 import { setTimeout } from "./real-time.ts";
 
 const { O_RDWR, O_CREAT, O_EXCL } = fs.constants;
@@ -31,7 +32,7 @@ export class NodeDisk implements Disk {
     const flags = openFlags[options.mode];
     return new NodeDiskFile(
       file,
-      diskCall("open", file, () => fs.openSync(file, flags)),
+      diskCall("open", file, () => fs.openSync(file, flags, PRIVATE_FILE_MODE)),
     );
   }
 
@@ -68,15 +69,7 @@ export class NodeDisk implements Disk {
   }
 
   makeFolder(directory: string): void {
-    diskCall("mkdir", directory, () => {
-      try {
-        fs.mkdirSync(directory, { recursive: true });
-      } catch (error) {
-        // A recursive mkdir reports ENOENT on a read-only volume. A plain one gives the real error.
-        if (osCodeOf(error) === "ENOENT") fs.mkdirSync(directory);
-        throw error;
-      }
-    });
+    diskCall("mkdir", directory, () => makePrivateDirectory(directory));
   }
 
   rename(from: string, to: string): void {

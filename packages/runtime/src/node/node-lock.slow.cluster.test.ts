@@ -5,7 +5,9 @@ import { once } from "node:events";
 import * as fs from "node:fs";
 import * as os from "node:os";
 import * as path from "node:path";
+import { DatabaseSync } from "node:sqlite";
 import { after, test } from "node:test";
+import { Worker } from "node:worker_threads";
 
 import { lockFile } from "./node-lock.ts";
 
@@ -89,29 +91,110 @@ test("exactly one of many concurrently starting processes acquires the lock", as
   await kill(held[0]!.child);
 });
 
-const hasJava = spawnSync("java", ["-version"], { stdio: "ignore" }).status === 0;
-const skipJava =
-  process.platform !== "linux" ? "/proc/locks requires Linux" : !hasJava && "Java is not installed";
+const linux = { skip: process.platform !== "linux" && "record locks require Linux" };
+const containers = {
+  skip: spawnSync("unshare", ["-rn", "true"]).status !== 0 && "cannot create a network namespace",
+};
+const inContainer = ["unshare", "-rn", process.execPath, "--conditions=@naru/source", holder];
+
+/** Returns whether this process has a record lock on the file. */
+function hasRecordLock(file: string): boolean {
+  const pattern = new RegExp(`POSIX .* WRITE ${process.pid} \\S+:${fs.statSync(file).ino} `);
+  return pattern.test(fs.readFileSync("/proc/locks", "utf8"));
+}
+
+function newLockFile(name: string): string {
+  fs.mkdirSync(path.join(directory, name));
+  return path.join(directory, name, ".lock");
+}
 
 test(
-  "a lock held by a Java process is detected, until kill -9 releases it",
-  { skip: skipJava },
+  "a process in another network namespace is rejected, and no file is left",
+  containers,
   async () => {
-    const file = path.join(directory, "java");
-    const source = path.join(import.meta.dirname, "testdata/HoldLock.java");
-    const { child, output } = await start(file, ["java", source]);
-    assert.equal(output, "held");
-    const message = new RegExp(`locked by process ${child.pid} \\(java\\)\\. Stop`);
-    assert.throws(() => lockFile(file), { code: "LOCKED", message });
-    assert.throws(
-      () => lockFile(file),
-      { code: "LOCKED", message },
-      "the socket lock was released",
-    );
+    const file = newLockFile("container");
+    fs.writeFileSync(file, "text that another program has written");
+    const lock = lockFile(file);
+
+    assert.match((await start(file, inContainer)).output, /locked by/);
+    assert.deepEqual(fs.readdirSync(path.dirname(file)), [".lock"]);
+    lock.release();
+    assert.equal(fs.statSync(file).size, 0);
+
+    const { child } = await start(file, inContainer);
+    assert.throws(() => lockFile(file), { code: "LOCKED" });
     await kill(child);
     lockFile(file).release();
   },
 );
+
+test("a failed attempt in this process or its threads keeps the record lock", linux, async () => {
+  const file = newLockFile("threads");
+  const lock = lockFile(file);
+
+  assert.throws(() => lockFile(file), { code: "LOCKED" });
+  const worker = new Worker(holder, { argv: [file], stdout: true });
+  assert.match(String(await once(worker.stdout, "data")), /locked by this process/);
+  await worker.terminate();
+
+  assert.ok(hasRecordLock(file));
+  lock.release();
+  assert.ok(!hasRecordLock(file));
+});
+
+test("a lock that is shared with a child still excludes other containers", containers, async () => {
+  const file = newLockFile("parent");
+  const lock = lockFile(file);
+  lock.shareWithChild!();
+  assert.ok(!hasRecordLock(file));
+
+  // Apache Kafka deletes the file when it stops.
+  fs.unlinkSync(file);
+  assert.match((await start(file, inContainer)).output, /locked by/);
+
+  lock.release();
+  assert.deepEqual(fs.readdirSync(path.dirname(file)), [".lock"]);
+});
+
+for (const [failure, message] of [
+  ["ENOLCK", "database is locked"],
+  ["ENOSYS", "disk I/O error"],
+] as const) {
+  test(
+    `a volume whose record locks fail with ${failure} is locked by the socket alone`,
+    linux,
+    (context) => {
+      context.mock.method(DatabaseSync.prototype, "exec", () => {
+        throw new Error(message);
+      });
+      const file = newLockFile(failure);
+
+      const lock = lockFile(file);
+      assert.throws(() => lockFile(file), { code: "LOCKED" });
+      lock.release();
+      assert.deepEqual(fs.readdirSync(path.dirname(file)), [".lock"]);
+    },
+  );
+}
+
+const hasJava = spawnSync("java", ["-version"], { stdio: "ignore" }).status === 0;
+const skipJava =
+  process.platform !== "linux" ? "record locks require Linux" : !hasJava && "Java is not installed";
+
+test("Naru and a Java process exclude each other", { skip: skipJava }, async () => {
+  const file = path.join(directory, "java");
+  const source = path.join(import.meta.dirname, "testdata/HoldLock.java");
+  const { child, output } = await start(file, ["java", source]);
+  assert.equal(output, "held");
+  const message = new RegExp(`locked by process ${child.pid} \\(java\\)\\. Stop`);
+  assert.throws(() => lockFile(file), { code: "LOCKED", message });
+  assert.throws(() => lockFile(file), { code: "LOCKED", message }, "the socket lock was released");
+  await kill(child);
+
+  const lock = lockFile(file);
+  assert.equal((await start(file, ["java", source])).output, "refused");
+  lock.release();
+});
 
 test(
   "a failed attempt to lock leaks no descriptor",

@@ -10,6 +10,7 @@
 import { ConfigError } from "@naru/config";
 import { LinkedAbortController } from "@naru/runtime";
 import { separateMetadataPath, voterAddress } from "../../config/combined-node.ts";
+import { closeDataDirectory } from "../data-directory/close-data-directory.ts";
 import type { VoterEndpoint } from "../data-directory/format-directory.ts";
 import { listenerAddressOf } from "../network-settings.ts";
 import { dataPathOf, type OpenedData } from "../opened-data.ts";
@@ -54,6 +55,8 @@ export async function openCombinedNode(
     context.metrics?.setWaitingFor(undefined);
     const state = readDirectoryState(context);
     const identity = await prepareController(context, state);
+    for (const path of new Set([context.path, metadataPath]))
+      closeDataDirectory(runtime.disk, path);
     const { clusterId } = identity;
     const properties = controllerProperties(settings, { ...context, ...identity });
 
@@ -64,6 +67,8 @@ export async function openCombinedNode(
       untilLaunchable: (signal) => untilSpaceForController({ ...context, signal }),
       launch: () => {
         if (isVoter) checkMetadataLog(runtime.disk, metadataPath);
+        // Kafka's controller locks its directory itself.
+        lock.shareWithChild();
         return launcher.launch(metadataPath, properties);
       },
       onFailure: (error) => (isVoter ? options.onFailure(error) : startupAbort.abort(error)),

@@ -33,8 +33,8 @@ export async function prepareController(
   return prepareUsedDirectory(context, meta);
 }
 
-/** Locks the data directory and `metadata.log.dir`. */
-export async function lockDirectories(context: NodeContext): Promise<DiskLock> {
+/** Locks the data directory and `metadata.log.dir`. Only the latter is shared with a child. */
+export async function lockDirectories(context: NodeContext): Promise<Required<DiskLock>> {
   const { path, metadataPath } = context;
   const locks: DiskLock[] = [];
   const release = (): void => {
@@ -44,7 +44,7 @@ export async function lockDirectories(context: NodeContext): Promise<DiskLock> {
   try {
     for (const each of new Set([path, metadataPath]))
       locks.push(await lockWithRetries(context, each));
-    return { release };
+    return { release, shareWithChild: () => locks.at(-1)!.shareWithChild?.() };
   } catch (error) {
     release();
     throw error;

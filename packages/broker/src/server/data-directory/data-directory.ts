@@ -19,6 +19,7 @@ import {
   removeCleanShutdown,
 } from "./clean-shutdown.ts";
 import type { CleanShutdown } from "./clean-shutdown.ts";
+import { closeDataDirectory } from "./close-data-directory.ts";
 import { DataFolderError, RESTORE_CONTROLLER_ADVICE } from "./data-directory-error.ts";
 import { formatDirectory, defaultVoterEndpoint } from "./format-directory.ts";
 import type { NewDirectory, VoterEndpoint } from "./format-directory.ts";
@@ -139,6 +140,7 @@ export class DataDirectory {
       const existing = readMeta(options);
       checkLinks(disk, options.path);
       if (!isMissing) await options.approve?.(existing);
+      closeDataDirectory(disk, options.path);
       const meta = existing ?? (await format(options));
       const metaWithId = await withDirectoryId(options, meta);
 
