@@ -32,15 +32,40 @@ run_command KAFKA_CONTROLLER_QUORUM_VOTERS_COMMAND KAFKA_CFG_CONTROLLER_QUORUM_V
 run_command BROKER_ID_COMMAND KAFKA_CFG_BROKER_ID
 run_command KAFKA_BROKER_ID_COMMAND KAFKA_CFG_BROKER_ID
 
-if ! is_set 'log.dirs?'; then
-  export KAFKA_LOG_DIRS=/var/lib/kafka/data
-  bitnami=/bitnami/kafka
-  if [ ! -f "$KAFKA_LOG_DIRS/meta.properties" ] &&
-    { [ -f "$bitnami/data/meta.properties" ] || [ -w "$bitnami/data" ]; }; then
+own=/var/lib/kafka/data
+bitnami=/bitnami/kafka
+
+# The image has no such directory. A mount below config/ alone creates it too, without a volume.
+has_bitnami_volume() {
+  [ -d "${bitnami%/*}" ] || return 1
+  [ ! -e "$bitnami/config" ] || [ -d "$bitnami/data" ] ||
+    mountpoint -q "$bitnami" || mountpoint -q "${bitnami%/*}"
+}
+
+# Succeeds if the image's own directory has data, and Bitnami's has no better claim.
+keeps_own_data() {
+  [ -f "$own/meta.properties" ] && return
+  [ ! -f "$bitnami/data/meta.properties" ] && ls "$own" 2>/dev/null | grep -qvx 'lost+found'
+}
+
+# Uses a volume at Bitnami's path, unless that would abandon existing data.
+select_bitnami_volume() {
+  if keeps_own_data; then
+    echo "naru: data is stored in $own, not in the volume at ${bitnami%/*}. To use that volume, move the data to $bitnami/data." >&2
+  elif mkdir -p "$bitnami/data" 2>/dev/null && [ -w "$bitnami/data" ]; then
     KAFKA_LOG_DIRS=$bitnami/data
-  elif [ -d "$bitnami" ] && [ "$1" = start ]; then
-    echo "naru: data is stored in $KAFKA_LOG_DIRS, not in $bitnami. To use a volume that is mounted there, set KAFKA_LOG_DIRS=$bitnami/data." >&2
+  else
+    echo "naru: user $(id -u) cannot write to $bitnami/data, so data would be stored outside the volume. Run 'chown -R $(id -u)' on the volume, or mount a new volume at $own. To ignore the volume, set KAFKA_LOG_DIRS=$own." >&2
+    exit 1
   fi
+}
+
+if ! is_set 'log.dirs?'; then
+  export KAFKA_LOG_DIRS=$own
+  case " $* " in
+    " health "* | *" --data-dir"[\ =]* | *" --memory "* | *[\ =]log.dirs=*) ;;
+    *) if has_bitnami_volume; then select_bitnami_volume; fi ;;
+  esac
 fi
 is_set '(advertised.)?listeners' || export KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://localhost:9092
 

@@ -1,5 +1,5 @@
 # Three combined nodes for Kubernetes 1.29 or later. Clients connect to kafka.NAMESPACE.svc:9092.
-# There is no authentication, so restrict access with a NetworkPolicy, or configure TLS and SASL.
+# There is no authentication, so the NetworkPolicy admits only pods with a label.
 apiVersion: v1
 kind: Service
 metadata:
@@ -13,6 +13,22 @@ spec:
     - { name: broker, port: 9092 }
     - { name: controller, port: 9093 }
     - { name: metrics, port: 9404 }
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: kafka
+spec:
+  podSelector: { matchLabels: { app: kafka } }
+  policyTypes: [Ingress]
+  ingress:
+    - from: [{ podSelector: { matchLabels: { app: kafka } } }]
+      ports: [{ port: 9092 }, { port: 9093 }]
+    # These selectors match pods in the same namespace. For others, add a namespaceSelector.
+    - from: [{ podSelector: { matchLabels: { kafka-client: "true" } } }]
+      ports: [{ port: 9092 }]
+    - from: [{ podSelector: { matchLabels: { kafka-metrics: "true" } } }]
+      ports: [{ port: 9404 }]
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -2,7 +2,7 @@ import type { WarningCode } from "../../packages/runtime/src/warning-codes.ts";
 
 export const explanations: Record<WarningCode, readonly [cause: string, remedy: string]> = {
   NARU_ACLS_NOT_ENFORCED: [
-    "The cluster has ACLs, users or super users that this broker does not enforce.",
+    "The cluster has ACLs or super users that this node does not enforce.",
     "Start with `--secure`, or set `authorizer.class.name`.",
   ],
   NARU_AVRO_RECORD_RENAMED: [
@@ -187,10 +187,6 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
   NARU_UNKNOWN_FIELD: [
     "`naru produce` dropped a field that the schema does not have.",
     "Correct the input or the schema, or use `--strict`.",
-  ],
-  NARU_UNKNOWN_SETTING: [
-    "`startBroker` received an unknown option.",
-    "Correct or remove the option.",
   ],
   NARU_UNSUPPORTED_OPENTELEMETRY: [
     "The installed `@opentelemetry/api` has no metrics API.",

@@ -123,7 +123,10 @@ async function keepsSettings(): Promise<void> {
     /--allow-no-authorizer/,
   );
   const quorum = await naru.start(migrateCommand);
-  await naru.start(`${singleNodeCommand} --controllers localhost:${port}`);
+  // The broker has no authorizer, so a denial below comes from the controllers.
+  await naru.start(
+    `${singleNodeCommand} --controllers localhost:${port} --set authorizer.class.name=`,
+  );
   assert.match(
     await naru.runExpectingFailure(`topic alter orders --config retention.ms=1 ${serverFlag}`),
     /authoriz/i,

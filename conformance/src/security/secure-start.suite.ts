@@ -41,10 +41,9 @@ export const secureStart: Suite = {
     await check("Apache Kafka starts with Naru's config and enforces its users and ACLs", () =>
       checkOnApacheKafka(workspace),
     );
-    await check("a start without --secure warns that authentication is disabled", async () => {
-      await using insecure = await workspace.start("--port 0");
-      assert.match(insecure.child.stdout, /authentication is disabled/);
-    });
+    await check("a start without --secure is rejected", () =>
+      assert.rejects(workspace.naru("start --port 0"), /last used with an authorizer/),
+    );
     await check("a restart does not reset the admin user's changed password", async () => {
       await using _naru = await workspace.start("--secure");
       await assert.rejects(workspace.naru("user list"), /login failed/);

@@ -8,7 +8,7 @@ export type Imitation = (request: InterceptedRequest) => unknown;
 
 /** Returns the options that make a broker pass all requests to an imitation. */
 export function imitationOptions(intercept: Imitation): Pick<HookedBrokerOptions, "testHooks"> {
-  return { testHooks: { rejectsUnknownKeys: true, starting() {}, intercept } };
+  return { testHooks: { starting() {}, intercept } };
 }
 
 /** Imitates an older broker, with these highest API versions and no features. -1 removes an API. */

@@ -121,11 +121,15 @@ export class CommandRig {
   }
 
   /** Runs one of the Kafka-compatible tools. */
-  async kafkaTool(name: keyof typeof kafkaTools, line: string, input = ""): Promise<CommandResult> {
+  async kafkaTool(
+    name: keyof typeof kafkaTools,
+    line: string | string[],
+    input = "",
+  ): Promise<CommandResult> {
     const terminal = new Terminal(input, this);
-    const args = line === "" ? [] : line.split(" ");
+    const args = typeof line === "string" ? line.split(" ") : line;
     const tool = await kafkaTools[name]();
-    return this.#finish(terminal, () => tool(args, this.#services(), terminal));
+    return this.#finish(terminal, () => tool(line === "" ? [] : args, this.#services(), terminal));
   }
 
   async #finish(terminal: Terminal, run: () => Promise<number>): Promise<CommandResult> {

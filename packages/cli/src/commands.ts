@@ -99,7 +99,7 @@ export const commands: readonly Command[] = [
   command(user.createDeclaration, async () => (await import("./user/change-users.ts")).createUser),
   command(user.listDeclaration, async () => (await import("./user/list-users.ts")).listUsers),
   command(user.alterDeclaration, async () => (await import("./user/change-users.ts")).alterUser),
-  command(user.deleteDeclaration, async () => (await import("./user/change-users.ts")).deleteUser),
+  command(user.deleteDeclaration, async () => (await import("./user/delete-user.ts")).deleteUser),
   command(
     user.settingsDeclaration,
     async () => (await import("./user/user-settings.ts")).userSettings,

@@ -1,4 +1,5 @@
 import { Kafka, type KafkaOptions } from "@naru/client";
+import { clusterBehind } from "@naru/client/tools";
 import { ConfigError, type ConfigProblem } from "@naru/config";
 import { startMonitor, type Monitor, type MonitorOptions, type ServerOptions } from "@naru/monitor";
 import { serveExtended, serverProblemsOf } from "@naru/monitor/server/parts";
@@ -44,7 +45,7 @@ export function registryProblemsOf(url: string | undefined): ConfigProblem[] {
 /**
  * Starts a monitor and serves the web console, `/metrics` and the Burrow API. Succeeds even if no
  * broker is reachable. Throws a ConfigError for invalid options, or EADDRINUSE if the port is in
- * use.
+ * use. A client with credentials requires `token`, `logIn` or `insecureListen`.
  *
  * @example
  * ```ts
@@ -93,6 +94,8 @@ export async function startConsole(
     ));
 
   try {
+    if (sessions.kind === "none" && insecureListen !== true) checkNoCredentials(kafka);
+
     const monitor = await startMonitor(kafka, monitorOptions);
     closables.push(monitor, { close: async () => (await loading)?.close() });
     const routes = new Hono()
@@ -108,4 +111,13 @@ export async function startConsole(
     await close();
     throw error;
   }
+}
+
+function checkNoCredentials(kafka: Kafka): void {
+  if (!clusterBehind(kafka).hasCredentials) return;
+  const problem =
+    "The console has Kafka credentials, which every user of this machine could use through it. " +
+    "Create a token with '(umask 077; openssl rand -hex 16 > token.txt)', and add --token-file " +
+    "token.txt (in code: token or logIn).";
+  throw new ConfigError([{ key: "token", problem }]);
 }

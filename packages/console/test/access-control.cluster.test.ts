@@ -38,8 +38,20 @@ function start(options: ConsoleOptions): Promise<RunningConsole> {
   return startConsole(kafka, { listen: "localhost:0", ...options });
 }
 
+test("a client with SASL or a certificate requires a login or a token, also on loopback", async () => {
+  const { bootstrapServers } = broker;
+  for (const client of [
+    kafka,
+    broker.clientOptions(),
+    { bootstrapServers, ssl: { pfx: Buffer.from("a") } },
+  ])
+    await assert.rejects(async () => {
+      await (await startConsole(client, { listen: "localhost:0" })).close();
+    }, /has Kafka credentials.*--token-file/);
+});
+
 test("a foreign Host or Origin, a cross-site form post and path traversal are rejected", async () => {
-  await using running = await start({ publicUrl: "https://lag.example" });
+  await using running = await start({ publicUrl: "https://lag.example", insecureListen: true });
   const own = { origin: running.url, "x-naru-console": "1" };
   const cases = [
     ["GET /api/overview", { host: "evil.example" }, 403],
@@ -187,6 +199,7 @@ test("a Kafka user sees only the subjects of topics that they may describe", asy
   await using server = await startSchemaRegistry({
     ...broker.clientOptions(),
     logger: silentLogger,
+    insecureListen: true,
   });
   for (const name of ["orders-value", "secret-topic-value", "orders-secret-value"])
     await new SchemaRegistryClient(server.url).request("POST", `/subjects/${name}/versions`, {

@@ -4,7 +4,7 @@ export interface ServerOptions {
   readonly listen?: string | undefined;
   /** Bearer token required on every request. At least 16 characters. */
   readonly token?: string | undefined;
-  /** Allows a non-loopback address without a token. */
+  /** Allows a non-loopback address, or a console with Kafka credentials, without a token. */
   readonly insecureListen?: boolean | undefined;
   /** Rejects all requests that make changes. */
   readonly readOnly?: boolean | undefined;

@@ -37,14 +37,12 @@ interface RebalancedGroup {
 }
 
 interface InterceptorOptions {
-  readonly rejectsUnknownKeys: boolean;
   /** Returns the maximum wait for a fetch with this `fetch.min.bytes`. */
   readonly fetchMaxWaitMs: (minBytes: number) => number;
 }
 
 /** Observes the application's requests to the brokers of a test, and injects faults into them. */
 export class RequestInterceptor implements TestHooks {
-  readonly rejectsUnknownKeys: boolean;
   readonly fetches = new FetchTracker();
   readonly skips: SkipTracker = new SkipTracker(this.fetches);
   /** The library names that clients have reported (KIP-511), by client ID. */
@@ -58,7 +56,6 @@ export class RequestInterceptor implements TestHooks {
   readonly #nodes = new Map<number, BrokerNode>();
 
   constructor(options: InterceptorOptions) {
-    this.rejectsUnknownKeys = options.rejectsUnknownKeys;
     this.#fetchMaxWaitMs = options.fetchMaxWaitMs;
   }
 

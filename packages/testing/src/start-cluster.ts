@@ -144,7 +144,6 @@ function timelineOf(clock: Clock): Pick<ClusterParts, "timeline" | "note"> {
 /** By default, a cluster limits the fetch wait only if that does not change what is fetched. */
 function interceptorOf({ time, fetchMaxWaitMs }: ClusterOptions): RequestInterceptor {
   return new RequestInterceptor({
-    rejectsUnknownKeys: false,
     fetchMaxWaitMs: (minBytes) =>
       fetchMaxWaitMs ?? (time === "virtual" || minBytes > 1 ? Infinity : FETCH_MAX_WAIT_MS),
   });

@@ -75,7 +75,6 @@ export async function startTestBroker(options: TestBrokerOptions = {}): Promise<
     ...brokerOptions
   } = options;
   const interceptor = new RequestInterceptor({
-    rejectsUnknownKeys: true,
     fetchMaxWaitMs: () => fetchMaxWaitMs,
   });
   const optionsWithHooks: HookedBrokerOptions = {

@@ -74,6 +74,8 @@ export class TestSession {
       this.#registry = await startSchemaRegistry({
         ...client,
         port,
+        // Tests use the registry without credentials, even if the broker has `security`.
+        insecureListen: client.sasl !== undefined,
         clientId: OWN_CLIENT_ID,
         logger: silentLogger,
       });

@@ -59,17 +59,6 @@ test("unknown options, keys and arguments are rejected", async () => {
   await assert.rejects(broker.waitForGroup("a", { timeout: 1 } as never), /timeoutMs/);
 });
 
-test("startBroker warns about unknown options and keys, with or without a logger", async (t) => {
-  const options = { dataDirs: "x", config: { "num.partition": 3 } };
-  const warnings: string[] = [];
-  const warn = (message: string): void => void warnings.push(message);
-  t.mock.method(process, "emitWarning", warn);
-  for (const each of [options, { ...options, logger: { ...logger, warn } }]) {
-    await (await startBroker(each)).close();
-    assert.match(warnings.splice(0).join("\n"), /^.*mean dataDir\?.*\n.*mean num.partitions\?.*$/);
-  }
-});
-
 test("a test broker caps a consumer's fetch wait, unless its fetchMaxWaitMs is Infinity", async () => {
   for (const [fetchMaxWaitMs, timeoutMs, expected] of [
     [undefined, 10_000, 1],

@@ -20,10 +20,10 @@ export const controllerSettingKeys = [
 /** The values of `controllerSettingKeys` that a controller has set. */
 export type ControllerSettings = Readonly<Record<string, string>>;
 
-/** The warning for a controller without an authorizer in a cluster with ACLs. */
+/** The warning for a node without an authorizer in a cluster with ACLs. */
 export const ACLS_NOT_ENFORCED =
-  "The cluster metadata contains ACLs, but this controller has no authorizer, so any user can " +
-  "delete topics and change configurations. Set authorizer.class.name and super.users, or use --secure.";
+  "The cluster metadata contains ACLs, but this node has no authorizer, so it does not " +
+  "enforce them. Set authorizer.class.name and super.users, or use --secure.";
 
 /** Selects the controller settings from a node's static configuration. */
 export function controllerSettingsOf(staticConfig: ConfigTexts): ControllerSettings {

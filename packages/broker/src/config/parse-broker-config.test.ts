@@ -119,14 +119,6 @@ describe("parsing the broker configuration", () => {
     ]);
   });
 
-  test("logs a note for an unknown key and suggests the closest known key", () => {
-    const { notes } = parse("log.retentoin.ms=5\nmy.own.thing=5");
-    assert.deepEqual(notes, [
-      "test.properties line 1: log.retentoin.ms is not a known broker configuration and is ignored. Did you mean log.retention.ms?",
-      "test.properties line 2: my.own.thing is not a known broker configuration and is ignored.",
-    ]);
-  });
-
   test("prefers milliseconds over minutes over hours, and log.dirs over log.dir", () => {
     const retention = (text: string): number => parse(text).config.logRetentionMs;
     assert.equal(retention("log.retention.hours=1"), 3_600_000);

@@ -1,11 +1,4 @@
-import {
-  ConfigError,
-  judgeSetting,
-  suggestKey,
-  type ConfigEntry,
-  type ConfigProblem,
-  type SettingFinding,
-} from "@naru/config";
+import { ConfigError, judgeSetting, type ConfigEntry, type SettingFinding } from "@naru/config";
 import { resolveBrokerConfig, type BrokerConfig } from "./broker-config.ts";
 import { brokerConfigs, brokerConfigTable } from "./broker-configs.ts";
 import {
@@ -20,10 +13,12 @@ import {
   emptyLayers,
   listenerConfigBase,
   type BrokerConfigLayers,
+  type ConfigTexts,
 } from "./config-layers.ts";
 import { isListenerKey } from "./listener-config.ts";
 import { resolveListeners, type BrokerListeners, type ListenerProblem } from "./listeners.ts";
 import { FULL_REPLICATION, internalTopicSettings, replicationFor } from "./replication-defaults.ts";
+import { judgeUnknownKey } from "./unknown-keys.ts";
 
 /** A broker's parsed and validated configuration. */
 export interface ParsedBrokerConfig {
@@ -35,21 +30,19 @@ export interface ParsedBrokerConfig {
   readonly notes: readonly string[];
   /** Warnings about listeners that other machines or containers can reach. */
   readonly exposures: readonly string[];
-  /** The keys that Kafka does not define. Each also has a note. */
-  readonly unknownKeys: readonly ConfigProblem[];
 }
-
-type Finding = SettingFinding & { readonly unknown?: ConfigProblem };
 
 /** Parses and validates the settings. The last entry for a key wins. Throws ConfigError. */
 export function parseBrokerConfig(entries: readonly ConfigEntry[]): ParsedBrokerConfig {
   const byKey = new Map(entries.map((entry) => [entry.key, entry]));
+  const configured = new Map([...byKey.values()].map(({ key, value }) => [key, value.trim()]));
   const isCombined = isCombinedNode(quorumConfigOf((key) => byKey.get(key)?.value));
-  const findings = [...byKey.values()].map((entry) => validateEntry(entry, { isCombined }));
+  const findings = [...byKey.values()].map((entry) =>
+    validateEntry(entry, { isCombined, configured }),
+  );
   const problems = findings.flatMap(({ problem }) => problem ?? []);
   const notes = findings.flatMap(({ note }) => note ?? []);
 
-  const configured = new Map([...byKey.values()].map(({ key, value }) => [key, value.trim()]));
   const layers = { ...emptyLayers, staticConfig: withRoleDefaults(withNodeId(configured)) };
   const config = resolveBrokerConfig(layers);
   const sourceOf = (keys: readonly string[]): string =>
@@ -75,12 +68,10 @@ export function parseBrokerConfig(entries: readonly ConfigEntry[]): ParsedBroker
     if (name !== undefined && !listeners.protocols.has(name))
       notes.push(`${source}: ${key} is ignored: no listener is named ${name}.`);
   }
-  const unknownKeys = findings.flatMap(({ unknown }) => unknown ?? []);
   return {
     config,
     listeners,
     layers,
-    unknownKeys,
     exposures: [],
     notes: [...notes, ...unitNotes(byKey), ...crossKeyNotes(config)],
   };
@@ -124,11 +115,11 @@ function withRoleDefaults(configured: ReadonlyMap<string, string>): ReadonlyMap<
 /** Validates one setting in isolation. */
 function validateEntry(
   entry: ConfigEntry,
-  { isCombined }: { readonly isCombined: boolean },
-): Finding {
+  { isCombined, configured }: { readonly isCombined: boolean; readonly configured: ConfigTexts },
+): SettingFinding {
   const definition = brokerConfigTable.get(entry.key);
   const isKnown = definition !== undefined && !definition.dynamicOnly;
-  if (!isKnown) return validateOtherEntry(entry);
+  if (!isKnown) return validateOtherEntry(entry, configured);
   const isForKafkaController = isCombined && KAFKA_CONTROLLER_KEY.test(entry.key);
   return judgeSetting(
     entry,
@@ -137,19 +128,11 @@ function validateEntry(
 }
 
 /** Validates a key that is not a static broker key: either listener-prefixed or unknown. */
-function validateOtherEntry(entry: ConfigEntry): Finding {
+function validateOtherEntry(entry: ConfigEntry, configured: ConfigTexts): SettingFinding {
   const { key, source } = entry;
   const base = listenerConfigBase(key);
   const definition = base === undefined ? undefined : brokerConfigTable.get(base);
-  if (definition === undefined) {
-    const nearest = suggestKey(key, brokerConfigTable.keys());
-    const hint = nearest === undefined ? "" : ` Did you mean ${nearest}?`;
-    const message = `${key} is not a known broker configuration`;
-    return {
-      note: `${source}: ${message} and is ignored.${hint}`,
-      unknown: { key, source, problem: `${message}.${hint}` },
-    };
-  }
+  if (definition === undefined) return judgeUnknownKey(entry, configured);
 
   const isSupported = isListenerKey(base ?? "") || definition.state === "does-not-apply";
   if (isSupported && key === key.toLowerCase()) return judgeSetting(entry, definition);

@@ -1,4 +1,4 @@
-import { ConfigError, unknownOptions, type ConfigEntry } from "@naru/config";
+import { ConfigError, type ConfigEntry } from "@naru/config";
 import { advise, type Logger, type Runtime } from "@naru/runtime";
 import { environmentVariable, readWholeFile } from "@naru/runtime/node";
 import { resolveConfigProviders } from "../config/config-providers.ts";
@@ -23,7 +23,10 @@ export interface BrokerOptions {
   readonly host?: string;
   /** Broker configuration with Kafka's keys, for example `{ "num.partitions": 3 }`. */
   readonly config?: Readonly<Record<string, string | number | boolean>>;
-  /** Configuration keys with their sources, for error messages. `config` overrides them. */
+  /**
+   * Configuration keys with their sources, for error messages. `config` overrides them. As in a
+   * properties file, a plug-in's key causes only a warning.
+   */
   readonly configEntries?: readonly ConfigEntry[];
   /** Users and ACLs for a test. Clients must authenticate, over loopback and without TLS. */
   readonly security?: TestSecurity | undefined;
@@ -36,37 +39,6 @@ export interface BrokerOptions {
    * disk.
    */
   readonly runtime?: Runtime;
-}
-
-const optionNames = Object.keys({
-  dataDir: true,
-  memory: true,
-  port: true,
-  host: true,
-  config: true,
-  configEntries: true,
-  security: true,
-  firstUser: true,
-  insecureListen: true,
-  logger: true,
-  runtime: true,
-} satisfies Record<keyof BrokerOptions, true>);
-
-/** Reports unknown options and keys, as process warnings if there is no logger. */
-export function reportUnknownSettings(
-  options: BrokerOptions,
-  { unknownKeys }: ParsedBrokerConfig,
-  { rejectsUnknownKeys = false } = {},
-): void {
-  if (rejectsUnknownKeys && unknownKeys.length > 0) throw new ConfigError(unknownKeys);
-  const { logger } = options;
-  // With a logger, unknown keys are already logged with the other configuration notes.
-  const problems = [
-    ...unknownOptions("startBroker", options, optionNames),
-    ...(logger ? [] : unknownKeys),
-  ];
-  for (const { problem } of problems)
-    advise({ logger }, "NARU_UNKNOWN_SETTING", `startBroker ignores a setting: ${problem}`);
 }
 
 /** Logs the warnings about a configuration. */

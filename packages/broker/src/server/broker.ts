@@ -31,8 +31,6 @@ export interface Broker extends AsyncDisposable {
    * Resolves after `close`. Rejects if the broker stops on a fatal error, such as a disk failure.
    */
   readonly closed: Promise<void>;
-  /** True if the cluster has users or ACLs but this broker is not configured to enforce them. */
-  readonly isUnguarded: boolean;
   /**
    * Returns KafkaJS client settings for a user in `security.users`, or for a superuser if `user` is
    * omitted. Throws a TypeError for an unknown user.

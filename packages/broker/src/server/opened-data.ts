@@ -13,6 +13,7 @@ import { readBootstrapRecords } from "./data-directory/bootstrap-checkpoint.ts";
 import { recordSettings } from "./data-directory/controller-settings-file.ts";
 import { DataDirectory } from "./data-directory/data-directory.ts";
 import type { VoterEndpoint } from "./data-directory/format-directory.ts";
+import { recordAuthorizer } from "./data-directory/last-authorizer.ts";
 import { reconcileHistory } from "./data-directory/reconcile-history.ts";
 import { logPartitionChanges } from "./log-partition-changes.ts";
 import { MetadataLog } from "./metadata-log/metadata-log.ts";
@@ -70,7 +71,7 @@ export function dataPathOf({ logDirs }: BrokerConfig): string {
  */
 export async function openData(options: OpenDataOptions): Promise<OpenedData> {
   const { runtime, logger, settings, security } = options;
-  const { config, layers } = settings;
+  const { config } = settings;
   const path = dataPathOf(config);
 
   const voterEndpoint = await voterEndpointOf(options);
@@ -108,7 +109,7 @@ export async function openData(options: OpenDataOptions): Promise<OpenedData> {
 
     controller = await startEmbeddedController(options, directory, metadataLog);
     await security.start(controller, { disk: runtime.disk, path: directory.path });
-    await recordSettings(runtime.disk, directory, controllerSettingsOf(layers.staticConfig));
+    await recordStart(options, directory);
 
     if (voterEndpoint !== undefined) {
       listener = await openControllerListener({
@@ -137,6 +138,14 @@ export async function openData(options: OpenDataOptions): Promise<OpenedData> {
     close,
     abandon,
   };
+}
+
+async function recordStart(
+  { runtime: { disk }, settings: { config, layers } }: OpenDataOptions,
+  directory: DataDirectory,
+): Promise<void> {
+  await recordSettings(disk, directory, controllerSettingsOf(layers.staticConfig));
+  await recordAuthorizer(disk, directory, config.authorizerClassName);
 }
 
 function trackUncleanElections(controller: EmbeddedController): UncleanElections {

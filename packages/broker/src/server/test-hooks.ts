@@ -17,8 +17,6 @@ export interface HookedBrokerOptions extends BrokerOptions {
 
 /** Lets a test observe and alter the requests of one broker. */
 export interface TestHooks {
-  /** Makes an unknown configuration key an error instead of a warning. */
-  readonly rejectsUnknownKeys: boolean;
   starting(nodeId: number, controls: BrokerControls): void;
   /** Replaces the handler of every API. Returns the result of one of the request's methods. */
   intercept(request: InterceptedRequest): unknown;

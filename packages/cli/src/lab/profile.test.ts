@@ -196,3 +196,31 @@ test("a Spring key that resembles a tuning key gets a suggestion", async () => {
     /mean\s+spring.kafka.producer.properties.acks\?/,
   );
 });
+
+test("lab profile prints no password from a broker's, a client's or a Spring file", async () => {
+  const rig = await CommandRig.start();
+  const passwordKeys = Object.entries<ConfigTable[string]>({ ...brokerConfigs, ...producerConfigs })
+    .filter(([, { type }]) => type === "password")
+    .map(([key]) => key);
+  const keys = [
+    ...passwordKeys.flatMap((key) => [key, `listener.name.a.${key}`, `producer.${key}`]),
+    "listener.name.a.plain.sasl.jaas.config",
+    "basic.auth.user.info",
+    "my.plugin.secret",
+  ];
+  const lines = keys.map((key) => `${key}={"alice":"wonderland"}`);
+  rig.files.set("server.properties", ["process.roles=broker", "log.dirs=/a", ...lines].join("\n"));
+  rig.files.set("client.properties", ["acks=1", ...lines].join("\n"));
+  rig.files.set(
+    "application.properties",
+    ["acks=1", ...lines].map((line) => `spring.kafka.properties.${line}`).join("\n"),
+  );
+
+  for (const file of rig.files.keys()) {
+    for (const format of ["", " --format json"]) {
+      const { out, err } = await rig.line(`lab profile ${file}${format}`);
+      assert.match(out, /my.plugin.secret/, err);
+      assert.doesNotMatch(out + err, /wonderland/);
+    }
+  }
+});

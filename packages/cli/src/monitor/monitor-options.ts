@@ -21,7 +21,7 @@ const options = [
   {
     name: "insecure-listen",
     kind: "switch",
-    doc: "Allow unauthenticated access on a non-loopback address.",
+    doc: "Allow unauthenticated access on a non-loopback address, or to a console with Kafka credentials.",
   },
   { name: "read-only", kind: "switch", doc: "Reject all requests that make changes." },
   {
@@ -140,8 +140,9 @@ export const consoleDeclaration = {
   summary: "Serve the web console for a cluster.",
   details:
     "The console shows topics, records, brokers and lag history, and includes all features " +
-    "of 'naru monitor'. Every console user acts as the Kafka principal from " +
-    "--command-config.",
+    "of 'naru monitor'. If --command-config has a PLAIN or SCRAM password, users log in as " +
+    "Kafka users. Other credentials require --token-file. With a token, every user acts as the " +
+    "principal from --command-config.",
   arguments: [],
   options: [
     ...options,

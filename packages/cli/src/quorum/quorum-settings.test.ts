@@ -1,10 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startBroker } from "@naru/broker";
+import { replaceFile } from "@naru/broker/tools";
 import { Kafka } from "@naru/client";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { QuorumDirectory } from "./quorum-directory.ts";
 import {
+  checkLastAuthorizer,
   inheritSettings,
   propertiesOf,
   warnOfUnenforcedAcls,
@@ -67,4 +69,27 @@ test("a migration that would drop the authorizer requires --allow-no-authorizer,
   await assert.rejects(migrate({ "authorizer.class.name": "" }), /--allow-no-authorizer/);
   const { printed } = await migrate({}, { isRecorded: false, allowNoAuthorizer: true });
   assert.match(printed, /settings of the previous controller are unknown[^]*Warning: .* ACLs/);
+});
+
+test("controllers that last ran with an authorizer do not start without one, unless it is set to empty", async () => {
+  const runtime = simulatedRuntime({ seed: 1 });
+  const directory = new QuorumDirectory(runtime.disk, "/quorum");
+  await runtime.run(directory.save({ controllers: [{ nodeId: 100, port: 9093, state: "voter" }] }));
+  const check = (properties = {}) =>
+    checkLastAuthorizer({
+      services: { runtime },
+      directory,
+      properties,
+    } as unknown as SettingsContext);
+  const lastRanWith = (text: string) =>
+    runtime.run(replaceFile(runtime.disk, "/quorum/controller-100.properties", Buffer.from(text)));
+
+  check();
+  await lastRanWith("authorizer.class.name=a.B\n");
+  assert.throws(check, /last used with an authorizer.*--set authorizer.class.name=$/);
+  check({ "authorizer.class.name": "a.B" });
+  check({ "authorizer.class.name": "" });
+
+  await lastRanWith("authorizer.class.name=\n");
+  check();
 });

@@ -8,6 +8,7 @@ import {
   type ControllerSettings,
 } from "@naru/broker/tools";
 import type { PublicAdmin } from "@naru/client/tools";
+import { parseProperties } from "@naru/config";
 import { messageOf } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import type { Services } from "../services.ts";
@@ -16,6 +17,8 @@ import type { QuorumDirectory } from "./quorum-directory.ts";
 import type { StartOptions } from "./quorum-options.ts";
 
 const MIN_ISR = "min.insync.replicas";
+const AUTHORIZER = "authorizer.class.name";
+const FILE_BYTES_MAX = 16_777_216;
 const ANONYMOUS = "User:ANONYMOUS";
 const defaults = { "default.replication.factor": "3", [MIN_ISR]: "2" };
 
@@ -75,6 +78,29 @@ function checkNodesAuthorized(settings: ControllerSettings, principals: readonly
   throw new Error(
     "The cluster uses an authorizer, which would reject the unauthenticated connections between " +
       `the new controllers. Add --secure, or add ${ANONYMOUS} to their super.users with --set.`,
+  );
+}
+
+/** Throws if a controller last ran with an authorizer, and the settings do not mention one. */
+export function checkLastAuthorizer(context: SettingsContext): void {
+  const { services, directory, properties } = context;
+  const { disk } = services.runtime;
+  if (AUTHORIZER in properties || hasAuthorizer(propertiesOf(context))) return;
+
+  const hadAuthorizer = directory.plan.controllers
+    .filter(({ state }) => state !== "removed")
+    .map((controller) => `${directory.dataDirOf(controller)}.properties`)
+    .filter((file) => disk.stat(file) !== undefined)
+    .flatMap((file) =>
+      parseProperties(new TextDecoder().decode(disk.readWhole(file, FILE_BYTES_MAX))),
+    )
+    .some(({ key, value }) => key === AUTHORIZER && value.trim() !== "");
+  if (!hadAuthorizer) return;
+
+  throw new Error(
+    `${directory.path} was last used with an authorizer, and this start has none, so every client ` +
+      "could change the cluster. Start with --secure or the previous security settings. To " +
+      `disable authorization, start once with --set ${AUTHORIZER}=`,
   );
 }
 

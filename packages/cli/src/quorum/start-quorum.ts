@@ -15,7 +15,7 @@ import { checkPorts } from "./allocate-controllers.ts";
 import { prepareQuorum } from "./prepare-quorum.ts";
 import { QuorumDirectory, type LocalController } from "./quorum-directory.ts";
 import type { StartOptions } from "./quorum-options.ts";
-import { warnOfUnenforcedAcls } from "./quorum-settings.ts";
+import { checkLastAuthorizer, warnOfUnenforcedAcls } from "./quorum-settings.ts";
 
 /** Keys that this command derives from the quorum plan. --set cannot override them. */
 const reservedKeys = new Set([
@@ -46,6 +46,7 @@ export async function startQuorum(
 
   try {
     if (directory.plan.stage !== "preparing") checkHost(directory.plan.host, options);
+    if (!options.allowNoAuthorizer) checkLastAuthorizer(context);
     for (;;) {
       await prepareQuorum(context, options);
       const exitCode = await run(context, options);

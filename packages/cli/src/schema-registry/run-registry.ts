@@ -2,7 +2,7 @@ import { once } from "node:events";
 import type { KafkaOptions } from "@naru/client";
 import { startSchemaRegistry } from "@naru/schema-registry";
 import type { Io } from "../io.ts";
-import { readCommandConfig, type Services } from "../services.ts";
+import { readCommandConfig, serverOf, type Services } from "../services.ts";
 import { kafkaAuthenticator } from "./kafka-authenticator.ts";
 import type { ServerOptions } from "./schema-options.ts";
 
@@ -14,19 +14,21 @@ export async function runRegistry(
   services: Services,
   io: Io,
 ): Promise<number> {
-  const { host, port, topic, insecureListen, tlsCert, tlsKey, subjectAcls } = options;
+  const { host, port, topic, insecureListen, tlsCert, tlsKey, tokenFile, subjectAcls } = options;
   const { runtime, readText, stop } = services;
   if (tlsKey !== undefined && tlsCert === undefined)
     throw new Error("--tls-key requires --tls-cert.");
-  if (subjectAcls && !options.authenticate)
-    throw new Error("--subject-acls requires --authenticate.");
 
   const { settings, notes } = await readCommandConfig(options.commandConfig, services);
   for (const note of notes) io.err(note);
   const client = {
     ...settings,
-    bootstrapServers: options.bootstrapServer ?? settings.bootstrapServers ?? "localhost:9092",
+    bootstrapServers: serverOf(options, settings),
   };
+
+  const mechanism = loginMechanism(options, settings);
+  if (subjectAcls && mechanism === undefined)
+    throw new Error("--subject-acls requires --authenticate.");
 
   // Startup may wait a minute for Kafka, and has no state to save.
   const exit = (): never => process.exit(0);
@@ -46,28 +48,28 @@ export async function runRegistry(
       tlsCert === undefined
         ? undefined
         : { cert: await readText(tlsCert), key: await readText(tlsKey ?? tlsCert) },
-    authenticate: options.authenticate
-      ? kafkaAuthenticator({
-          client,
-          mechanism: mechanismOf(settings),
-          topic,
-          subjectAcls,
-          runtime,
-        })
-      : undefined,
+    token: tokenFile === undefined ? undefined : (await readText(tokenFile)).trim(),
+    authenticate:
+      mechanism && kafkaAuthenticator({ client, mechanism, topic, subjectAcls, runtime }),
   });
   notice.cancel();
   stop.removeEventListener("abort", exit);
 
   io.out(`The schema registry is at ${registry.url}.`);
+  if (mechanism !== undefined)
+    io.out("Clients authenticate with the name and password of a Kafka user.");
   if (!stop.aborted) await once(stop, "abort");
   return 0;
 }
 
-function mechanismOf({
-  sasl,
-}: KafkaOptions): Parameters<typeof kafkaAuthenticator>[0]["mechanism"] {
+/** Returns the mechanism with which clients authenticate as Kafka users, if they do. */
+function loginMechanism(
+  { authenticate, tokenFile, insecureListen }: ServerOptions,
+  { sasl }: KafkaOptions,
+): Parameters<typeof kafkaAuthenticator>[0]["mechanism"] | undefined {
+  if (!authenticate && (tokenFile !== undefined || insecureListen)) return undefined;
   if (sasl !== undefined && "password" in sasl) return sasl.mechanism;
+  if (!authenticate) return undefined;
   throw new Error(
     "--authenticate requires a --command-config file with SASL PLAIN or SCRAM. Users authenticate with the same mechanism.",
   );

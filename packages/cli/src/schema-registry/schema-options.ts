@@ -42,7 +42,17 @@ export const serverDeclaration = {
     {
       name: "authenticate",
       kind: "switch",
-      doc: "Require the name and password of a Kafka user. Changes also require the WRITE ACL on the topic.",
+      doc:
+        "Require the name and password of a Kafka user. Changes also require the WRITE ACL on the " +
+        "topic. This is the default if --command-config has a password, except with --token-file or --insecure-listen.",
+    },
+    {
+      name: "token-file",
+      kind: "text",
+      value: "FILE",
+      doc:
+        "File containing a token of at least 16 characters that grants full access. Clients send it " +
+        "as a bearer token, or as the password of any user name.",
     },
     {
       name: "subject-acls",
@@ -52,7 +62,7 @@ export const serverDeclaration = {
     {
       name: "insecure-listen",
       kind: "switch",
-      doc: "Allow a non-loopback address without TLS or without authentication.",
+      doc: "Allow a non-loopback address without TLS or without authentication, and Kafka credentials without authentication.",
     },
   ],
   examples: [
@@ -61,7 +71,7 @@ export const serverDeclaration = {
       doc: "Listen on localhost:8081.",
     },
     {
-      line: "naru schema-registry --command-config registry.properties --host 0.0.0.0 --tls-cert server.pem --authenticate",
+      line: "naru schema-registry --command-config registry.properties --host 0.0.0.0 --tls-cert server.pem",
       doc: "Serve the cluster's users over HTTPS.",
     },
   ],

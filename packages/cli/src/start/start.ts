@@ -287,14 +287,6 @@ function printBanner(
       ? "in memory and is lost when the broker stops"
       : `in ${broker.dataDir}`;
   io.out(`Data is stored ${location}.`);
-  if (broker.isUnguarded) {
-    advise(
-      { logger: io },
-      "NARU_ACLS_NOT_ENFORCED",
-      "Warning: the data directory contains users or ACLs, but authentication is disabled. " +
-        "Start with --secure to enforce them.",
-    );
-  }
 
   if (broker.controllerEndpoint !== undefined) {
     io.out(

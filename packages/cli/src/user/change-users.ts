@@ -3,7 +3,7 @@ import type { Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
 import { requireUserMechanisms, mechanismsOf } from "./find-user.ts";
 import { newPassword, readPassword } from "./passwords.ts";
-import type { AlterOptions, CreateOptions, DeleteOptions } from "./user-options.ts";
+import type { AlterOptions, CreateOptions } from "./user-options.ts";
 
 /** Runs `user create`. Fails if the user exists. Only a generated password goes to stdout. */
 export async function createUser(
@@ -57,19 +57,12 @@ export async function alterUser(
   });
 }
 
-/** Runs `user delete`. Fails if the user does not exist. */
-export function deleteUser(options: DeleteOptions, services: Services, io: Io): Promise<number> {
-  return withKafka(services, options, async (kafka) => {
-    await setPassword(kafka.admin(), options.name, null);
-    io.err(
-      `Deleted user ${options.name}. The user's ACLs were kept. Run 'naru acl list ${options.name}' to list them.`,
-    );
-    return 0;
-  });
-}
-
 /** Sets or deletes the password for each of the user's mechanisms, one per request. */
-async function setPassword(admin: Admin, user: string, password: string | null): Promise<void> {
+export async function setPassword(
+  admin: Admin,
+  user: string,
+  password: string | null,
+): Promise<void> {
   for (const mechanism of await requireUserMechanisms(admin, user)) {
     await admin.alterUserScramCredentials([{ user, mechanism, password }]);
   }

@@ -85,12 +85,19 @@ export const alterDeclaration = {
 
 export const deleteDeclaration = {
   name: "user delete",
-  summary: "Delete a user's credentials.",
+  summary: "Delete a user's credentials and ALLOW rules.",
   details:
-    "Naru closes the user's connections. ACLs and quotas are kept, and apply to any future " +
-    "user with the same name.",
+    "Prints the commands that restore the rules. DENY rules and quotas are kept, and apply to any " +
+    "future user with the same name. Naru closes the user's connections.",
   arguments: [name],
-  options: [...clusterOptions],
+  options: [
+    {
+      name: "keep-acls",
+      kind: "switch",
+      doc: "Keep the ALLOW rules, for example for a certificate or token with the same principal.",
+    },
+    ...clusterOptions,
+  ],
   examples: [{ line: "naru user delete alice", doc: "Prevent alice from authenticating." }],
 } as const satisfies CommandDeclaration;
 

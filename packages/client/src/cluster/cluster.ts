@@ -104,6 +104,8 @@ export class Cluster {
   /** Running listeners. They are closed before the clients, which their handlers may use. */
   readonly listeners: Set<Closable> = new Set();
   readonly testHooks: TestHooks;
+  /** Whether the client authenticates, with SASL or a certificate. */
+  readonly hasCredentials: boolean;
   /** Shared by all admin calls, so that they log an outage once. */
   readonly adminOutages: ErrorReporter;
   /** False after a request has failed on every known address, until any broker responds. */
@@ -130,6 +132,7 @@ export class Cluster {
     this.logger = options.logger ?? silentLogger;
     this.adminOutages = new ErrorReporter(this.logger, "admin", runtime.clock);
     this.retry = retry;
+    this.hasCredentials = hasCredentials(options);
     this.testHooks = new TestHooks(runtime.clock);
     this.requestTimeoutMs = options.requestTimeoutMs ?? defaults.requestTimeoutMs;
     this.#bootstrap = parseBootstrapServers(options.bootstrapServers);
@@ -427,3 +430,7 @@ export class Cluster {
 
 /** A broker's metadata can briefly lag behind the creation of a topic. */
 const UNKNOWN_TOPIC_ATTEMPTS = 3;
+
+function hasCredentials({ sasl, tls }: ClusterOptions): boolean {
+  return (sasl ?? tls?.cert ?? tls?.pfx) !== undefined;
+}

@@ -71,7 +71,6 @@ export class ErrorRig {
         ...this.#scenario.brokerConfig,
       },
       testHooks: {
-        rejectsUnknownKeys: true,
         starting() {},
         intercept: (request) => this.#intercept(request),
       },

@@ -94,8 +94,9 @@ export class SettingKeys {
 
   /**
    * Converts a configuration entry to settings. Returns two for a key that producers and consumers
-   * share, and none for a key that is unknown or has no effect in Naru's client. A prefix selects
-   * the scope, as in `topic/compression.type`. Throws a ConfigError for an invalid value or a typo.
+   * share, and none for a key that is unknown, holds a password, or has no effect in Naru's client.
+   * A prefix selects the scope, as in `topic/compression.type`. Throws a ConfigError for an invalid
+   * value or a typo.
    */
   resolve({ key: rawKey, value, source }: ConfigEntry): Setting[] {
     // Producers and topics both have compression.type, and only topics have these values.
@@ -127,6 +128,8 @@ export class SettingKeys {
       const definition = table[key]!;
       const isClientScope = scope === "producer" || scope === "consumer";
       if (isClientScope && definition.state !== "has-effect") return [];
+      // Settings are printed in reviews and reports.
+      if (definition.type === "password") return [];
       if (value === "" && scope === "topic" && definition !== countDefinition)
         return { scope, key, value };
 

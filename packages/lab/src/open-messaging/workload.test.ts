@@ -42,3 +42,12 @@ test("rejects invalid workload and driver files, and names the invalid field", (
     /expected KafkaBenchmarkDriver/,
   );
 });
+
+test("an error about a driver file does not quote its passwords", () => {
+  for (const text of ["commonConfig: a: wonderland", "commonConfig:\n  password: wonderland"]) {
+    assert.throws(
+      () => readDriver({ name: "d.yaml", text }, keys),
+      ({ message }: Error) => /line 1|commonConfig is/.test(message) && !/wonderland/.test(message),
+    );
+  }
+});

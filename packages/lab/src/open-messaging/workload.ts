@@ -162,7 +162,8 @@ function readFields<Fields extends Record<string, unknown>>(
   try {
     document = parse(text, { uniqueKeys: false, version: "1.1" });
   } catch (error) {
-    throw new Error(`${name}: ${messageOf(error)}`, { cause: error });
+    // The rest of the message quotes the file, and a driver file can have passwords.
+    throw new Error(`${name}: ${messageOf(error).replace(/:\n.*/s, ".")}`, { cause: error });
   }
   if (typeof document !== "object" || document === null)
     throw new Error(`${name}: found no fields, expected a YAML map.`);
@@ -172,8 +173,9 @@ function readFields<Fields extends Record<string, unknown>>(
   for (const [key, value] of known) {
     if (typeof value === typeof defaults[key] && !(value < 0)) continue;
     const kind = typeof defaults[key];
+    const found = typeof value === "object" ? "a map or a list" : JSON.stringify(value);
     throw new Error(
-      `${name}: ${key} is ${JSON.stringify(value)}, expected a ${kind === "number" ? "number from 0 on" : kind}.`,
+      `${name}: ${key} is ${found}, expected a ${kind === "number" ? "number from 0 on" : kind}.`,
     );
   }
 

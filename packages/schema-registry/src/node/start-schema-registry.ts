@@ -1,13 +1,17 @@
+import { hash, timingSafeEqual } from "node:crypto";
 import { createServer, type Server } from "node:http";
 import { getRequestListener } from "@hono/node-server";
 import { Kafka, type KafkaOptions } from "@naru/client";
+import { clusterBehind } from "@naru/client/tools";
 import { ConfigError, type ConfigProblem } from "@naru/config";
 import { messageOf, type TlsOptions } from "@naru/runtime";
 import { listenHttp, type HttpListener } from "@naru/runtime/node";
 import { registryApp } from "../rest/registry-app.ts";
-import type { Authenticate } from "../rest/request-access.ts";
+import type { AccessOptions, Authenticate } from "../rest/request-access.ts";
 import { SchemaStore } from "../store/schema-store.ts";
 
+/** Authentication attempts are not rate limited, so a token must be too long to guess. */
+const TOKEN_FORMAT = /^[!-~]{16,}$/;
 const CONNECTIONS_MAX = 4_096;
 /** Longer than the idle timeout of common clients and load balancers, so that they close first. */
 const KEEP_ALIVE_MS = 125_000;
@@ -30,7 +34,15 @@ export interface SchemaRegistryServerOptions extends Omit<
    * function that authorizes each change to a subject, or undefined for wrong credentials.
    */
   readonly authenticate?: Authenticate | undefined;
-  /** Allows a non-loopback `host` without `tls` or without `authenticate`. */
+  /**
+   * Requires authentication, and grants write access to clients that send this token. It is a
+   * bearer token, or the basic authentication password of any user name. At least 16 characters.
+   */
+  readonly token?: string | undefined;
+  /**
+   * Allows a non-loopback `host` without `tls` or without authentication, and Kafka credentials
+   * without authentication.
+   */
   readonly insecureListen?: boolean | undefined;
 }
 
@@ -43,7 +55,8 @@ export interface SchemaRegistryServer extends AsyncDisposable {
 }
 
 /**
- * Starts a Confluent-compatible schema registry, and resolves when it has loaded all schemas.
+ * Starts a Confluent-compatible schema registry, and resolves when it has loaded all schemas. Kafka
+ * credentials require `authenticate`, `token` or `insecureListen`.
  *
  * @example
  * ```ts
@@ -62,6 +75,7 @@ export async function startSchemaRegistry(
     topic = "_schemas",
     tls,
     authenticate,
+    token,
     insecureListen,
     ...clientOptions
   } = options;
@@ -82,8 +96,14 @@ export async function startSchemaRegistry(
     await kafka.close({ timeoutMs: 0 });
   };
   try {
+    if (!authenticate && !token && !insecureListen) checkNoCredentials(kafka);
+
     store = await SchemaStore.open(kafka, topic);
-    const app = registryApp(kafka, store, { authenticate, insecureListen });
+    const app = registryApp(kafka, store, {
+      authenticate,
+      isToken: tokenCheck(token),
+      insecureListen,
+    });
     const handle = getRequestListener(app.fetch, { overrideGlobalObjects: false });
 
     listener = await listenHttp({ host, port }, () => {
@@ -106,20 +126,44 @@ export async function startSchemaRegistry(
 function problemsOf(
   options: SchemaRegistryServerOptions & { host: string; port: number },
 ): ConfigProblem[] {
-  const { host, port, tls, authenticate, insecureListen } = options;
+  const { host, port, tls, authenticate, token, insecureListen } = options;
   const problems: ConfigProblem[] = [];
   if (!Number.isInteger(port) || port < 0 || port > 65_535)
     problems.push({
       key: "port",
       problem: `The port is ${port}, expected an integer from 0 to 65535.`,
     });
-  if (!/^(localhost|::1|127(\.\d+){3})$/.test(host) && !(tls && authenticate) && !insecureListen) {
+  if (token !== undefined && !TOKEN_FORMAT.test(token)) {
+    const problem =
+      "The token is too short or contains whitespace, expected 16 or more ASCII characters. " +
+      "Generate one with 'openssl rand -hex 16'.";
+    problems.push({ key: "token", problem });
+  }
+
+  const isProtected = tls && (authenticate ?? token);
+  if (!/^(localhost|::1|127(\.\d+){3})$/.test(host) && !isProtected && !insecureListen) {
     const problem =
       `The host '${host}' is reachable from other machines. Enable both TLS and authentication, ` +
       "or set insecureListen (--insecure-listen).";
     problems.push({ key: "host", problem });
   }
   return problems;
+}
+
+function checkNoCredentials(kafka: Kafka): void {
+  if (!clusterBehind(kafka).hasCredentials) return;
+  const problem =
+    "The registry has Kafka credentials, which every user of this machine could use through it. " +
+    "Create a token with '(umask 077; openssl rand -hex 16 > token.txt)', and add --token-file " +
+    "token.txt (in code: token or authenticate).";
+  throw new ConfigError([{ key: "token", problem }]);
+}
+
+/** Returns a function that compares a value with the token in constant time. */
+function tokenCheck(token: string | undefined): AccessOptions["isToken"] {
+  if (token === undefined) return undefined;
+  const digest = hash("sha256", token, "buffer");
+  return (candidate) => timingSafeEqual(hash("sha256", candidate, "buffer"), digest);
 }
 
 /** Validates the certificate and key, and returns a function that creates servers with them. */

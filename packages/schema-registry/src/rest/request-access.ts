@@ -21,6 +21,8 @@ export type Authenticate = (
 
 export interface AccessOptions {
   readonly authenticate?: Authenticate | undefined;
+  /** Returns whether a bearer token or a password is the token that grants write access. */
+  readonly isToken?: ((candidate: string) => boolean) | undefined;
   readonly insecureListen?: boolean | undefined;
 }
 
@@ -30,18 +32,24 @@ const LOCAL_HOST = /^([\w-]+|[\w.-]+\.(localhost|internal)|[\d.]+|\[[\da-f:.]+\]
 /** Authenticates a request, and rejects requests that a web page makes through a browser. */
 export async function accessOf(
   req: { header(name: string): string | undefined },
-  { authenticate, insecureListen }: AccessOptions,
+  { authenticate, isToken, insecureListen }: AccessOptions,
 ): Promise<Access> {
   if (req.header("origin") !== undefined)
     reject("FORBIDDEN", "Requests from web pages are not allowed. Remove the Origin header.");
-  if (authenticate === undefined) {
+  if (authenticate === undefined && isToken === undefined) {
     if (insecureListen || LOCAL_HOST.test(req.header("host") ?? "localhost")) return "write";
     reject(
       "FORBIDDEN",
       "Without authentication, the Host header must be a local name or an IP address. Use --insecure-listen to allow others.",
     );
   }
-  return basicAccess(req.header("authorization") ?? "", authenticate);
+
+  const header = req.header("authorization") ?? "";
+  const bearer = /^Bearer +(\S+)$/i.exec(header)?.[1];
+  if (bearer !== undefined && isToken?.(bearer)) return "write";
+  return basicAccess(header, (user, password) =>
+    isToken?.(password) ? "write" : authenticate?.(user, password),
+  );
 }
 
 async function basicAccess(header: string, authenticate: Authenticate): Promise<Access> {
@@ -51,7 +59,8 @@ async function basicAccess(header: string, authenticate: Authenticate): Promise<
   if (access === "read" || access === "write" || typeof access === "function") return access;
   return reject(
     "UNAUTHENTICATED",
-    "Authentication failed. Send a valid user name and password with HTTP basic authentication.",
+    "Authentication failed. Send a valid user name and password with HTTP basic authentication. " +
+      "If the registry has a token, it is the password of any name.",
   );
 }
 

@@ -63,6 +63,7 @@ async function follow(log: string, { snapshot = NONE, isFromKafka = false } = {}
     diskWatch: new DiskWatch(clock),
     onFailure,
     replicaId: -1,
+    authorizer: "",
     clusterId: "a",
   });
 

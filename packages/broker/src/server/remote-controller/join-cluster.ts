@@ -1,7 +1,9 @@
 import { TimeoutError } from "@naru/protocol";
-import { isErrorNamed, messageOf, type Logger, type Runtime } from "@naru/runtime";
+import { advise, isErrorNamed, messageOf, type Logger, type Runtime } from "@naru/runtime";
+import { ACLS_NOT_ENFORCED } from "../../config/controller-settings.ts";
 import type { ParsedBrokerConfig } from "../../config/parse-broker-config.ts";
 import { DataDirectory, type LockedDirectory } from "../data-directory/data-directory.ts";
+import { recordAuthorizer } from "../data-directory/last-authorizer.ts";
 import type { MetaProperties } from "../data-directory/meta-properties.ts";
 import {
   METADATA_COPY_DIRECTORY,
@@ -50,22 +52,19 @@ export async function joinCluster(
   const diskWatch = new DiskWatch(options.runtime.clock);
   const runtime = diskWatch.watch(options.runtime);
   const { config } = settings;
-  const { nodeId } = config;
+  const { nodeId, authorizerClassName: authorizer } = config;
   const path = dataPathOf(config);
   if (sharedDirectory === undefined) await checkNotOwnController(runtime.disk, path, nodeId);
   const { toControllers } = security.listeners;
   const address = new ControllerAddress({ runtime, logger, config, path, security: toControllers });
-  const withRetries = retryingUntilDeadline(
-    address,
-    runtime,
-    config.initialBrokerRegistrationTimeoutMs,
-  );
+  const timeoutMs = config.initialBrokerRegistrationTimeoutMs;
+  const withRetries = retryingUntilDeadline(address, runtime, timeoutMs);
   const { clusterId, highWatermark, voterIds, server } = await withRetries(() =>
     findQuorum(address, sharedDirectory?.clusterId),
   );
   checkClusterId(config, { owner: "the controller", clusterId });
 
-  const node = { runtime, logger, nodeId, clusterId };
+  const node = { runtime, logger, nodeId, clusterId, authorizer };
   const copyName = sharedDirectory === undefined ? METADATA_DIRECTORY : METADATA_COPY_DIRECTORY;
   const logConfig = metadataLogConfigOf(config);
   const copy = new MetadataCopy({ ...node, directory: `${path}/${copyName}`, config: logConfig });
@@ -100,6 +99,7 @@ export async function joinCluster(
       held: sharedDirectory,
     });
     await address.persistVoters();
+    await recordAuthorizer(runtime.disk, directory, authorizer);
     await metadata.persistIn(directory);
     await removeRebuildMarker(runtime.disk, path);
     await security.start(metadata, { disk: runtime.disk, path });
@@ -120,9 +120,12 @@ interface Joined {
 }
 
 function openedData(
-  { runtime: { clock }, settings: { config }, security }: JoinOptions,
+  { runtime: { clock }, logger, settings: { config }, security }: JoinOptions,
   { directory, address, metadata, diskWatch }: Joined,
 ): OpenedData {
+  if (metadata.image.acls.size > 0 && !security.hasAuthorizer)
+    advise({ logger }, "NARU_ACLS_NOT_ENFORCED", ACLS_NOT_ENFORCED);
+
   const remote = new RemoteController({ address, metadata, diskWatch, clock, config });
   const controller = security.hasAuditFile
     ? auditedController(remote, metadata, security.audit)

@@ -104,12 +104,6 @@ export class NodeSecurity implements ServerSecurity {
     return this.#authorizer !== undefined;
   }
 
-  /** Whether the cluster has users or ACLs, but this node enforces neither. */
-  get isUnguarded(): boolean {
-    const { scramCredentials, acls } = this.#image;
-    return scramCredentials.size + acls.size > 0 && !this.hasAuthorizer && !this.listeners.hasScram;
-  }
-
   /** Subscribes to the cluster's users, ACLs and quotas. Call it before a listener opens. */
   async start(
     controller: Pick<ControllerChannel, "subscribe">,
