@@ -35,11 +35,11 @@ run_command KAFKA_BROKER_ID_COMMAND KAFKA_CFG_BROKER_ID
 own=/var/lib/kafka/data
 bitnami=/bitnami/kafka
 
-# The image has no such directory. A mount below config/ alone creates it too, without a volume.
+# The image has no such directory. A mount of certificates below it creates it too, without a volume.
 has_bitnami_volume() {
   [ -d "${bitnami%/*}" ] || return 1
-  [ ! -e "$bitnami/config" ] || [ -d "$bitnami/data" ] ||
-    mountpoint -q "$bitnami" || mountpoint -q "${bitnami%/*}"
+  [ -d "$bitnami/data" ] || mountpoint -q "$bitnami" || mountpoint -q "${bitnami%/*}" ||
+    [ -z "$(find "${bitnami%/*}" -mindepth 1 -maxdepth 2 ! -path "$bitnami")" ]
 }
 
 # Succeeds if the image's own directory has data, and Bitnami's has no better claim.
@@ -51,11 +51,11 @@ keeps_own_data() {
 # Uses a volume at Bitnami's path, unless that would abandon existing data.
 select_bitnami_volume() {
   if keeps_own_data; then
-    echo "naru: data is stored in $own, not in the volume at ${bitnami%/*}. To use that volume, move the data to $bitnami/data." >&2
+    echo "naru: data is stored in $own, not in the volume at ${bitnami%/*}. To use that volume instead, set KAFKA_LOG_DIRS=$bitnami/data." >&2
   elif mkdir -p "$bitnami/data" 2>/dev/null && [ -w "$bitnami/data" ]; then
     KAFKA_LOG_DIRS=$bitnami/data
   else
-    echo "naru: user $(id -u) cannot write to $bitnami/data, so data would be stored outside the volume. Run 'chown -R $(id -u)' on the volume, or mount a new volume at $own. To ignore the volume, set KAFKA_LOG_DIRS=$own." >&2
+    echo "naru: user $(id -u) cannot write to $bitnami/data, so data would be stored outside the volume. Run 'chown -R $(id -u)' on the volume, or mount it at $own instead. To ignore the volume, set KAFKA_LOG_DIRS=$own." >&2
     exit 1
   fi
 }

@@ -2,7 +2,7 @@ import type { WarningCode } from "../../packages/runtime/src/warning-codes.ts";
 
 export const explanations: Record<WarningCode, readonly [cause: string, remedy: string]> = {
   NARU_ACLS_NOT_ENFORCED: [
-    "The cluster has ACLs or super users that this node does not enforce.",
+    "The cluster has ACLs, users or super users that this node does not enforce.",
     "Start with `--secure`, or set `authorizer.class.name`.",
   ],
   NARU_AVRO_RECORD_RENAMED: [

@@ -53,7 +53,12 @@ test("a new volume at one of Bitnami's paths is used", posix, () => {
 });
 
 test("without a Bitnami volume, the image's own directory is used", posix, () => {
-  for (const files of [[], ["/bitnami/kafka/config/certs/"]])
+  for (const files of [
+    [],
+    ["/bitnami/kafka/config/certs/"],
+    ["/bitnami/kafka/certs/"],
+    ["/bitnami/certs/"],
+  ])
     assert.deepEqual(enter(files), { code: 0, dataDir: OWN, stderr: "" });
 });
 

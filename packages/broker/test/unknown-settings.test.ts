@@ -45,7 +45,8 @@ test("a near miss in a file is an error, which names the intended key", () => {
 
 test("a mistaken key in a file is only noted if the intended key has the same value", () => {
   assert.equal(notesOf(FILE, "max.message.bytes=99", "message.max.bytes=99").length, 1);
-  assert.throws(() => notesOf(FILE, "max.message.bytes=99", "message.max.bytes=50"), /topic/);
+  assert.throws(() => notesOf(FILE, "max.message.bytes=99", "message.max.bytes=50"), /removing it/);
+  assert.equal(notesOf("KAFKA_MAX_MESSAGE_BYTES", "max.message.bytes=").length, 1);
 });
 
 test("the keys of plug-ins, images and older Kafka releases are noted in a file, and rejected in --set", () => {

@@ -56,7 +56,8 @@ export class CommandRig {
     const rig = new CommandRig(simulatedRuntime({ seed: 7 }));
     const { sim } = rig;
     const environment = { runtime: sim, host: "localhost" };
-    await sim.run(startController({ ...environment, port: 9093, config: { "node.id": 100 } }));
+    const controller = { "node.id": 100, "default.replication.factor": 1 };
+    await sim.run(startController({ ...environment, port: 9093, config: controller }));
     for (const [index, rack] of racks.split("").entries()) {
       const config = {
         "node.id": index + 1,

@@ -77,9 +77,9 @@ describe(
 
       await runBroker(dataDir);
 
-      const names = ["", "notes.log", "salaries-0", "__cluster_metadata-0"];
+      const names = ["", "notes.log", "salaries-0", "__cluster_metadata-0", "bootstrap.checkpoint"];
       const modes = names.map((name) => modeOf(`${dataDir}/${name}`));
-      assert.deepEqual(modes, ["1777", "755", "750", "750"]);
+      assert.deepEqual(modes, ["1777", "755", "750", "750", "750"]);
     });
 
     test("but a directory that is rejected is unchanged", async () => {

@@ -35,11 +35,18 @@ test("a restored backup of secured data opens only with an empty authorizer", as
   for (const command of ["start", "dev"])
     assert.match(await outputOf(`${command} --data-dir=restored`), /last used with an authorizer/);
 
+  assert.match(
+    await outputOf("start --data-dir=restored --config-from-env", {
+      KAFKA_AUTHORIZER_CLASS_NAME: "",
+    }),
+    /last used with an authorizer/,
+  );
+
   fs.writeFileSync(`${cwd}/open.properties`, "authorizer.class.name=\n");
-  const flags = ["--set=authorizer.class.name=", "--config=open.properties", "--config-from-env"];
+  const flags = ["--set=authorizer.class.name=", "--config=open.properties"];
   for (const [index, flag] of flags.entries()) {
     fs.cpSync(`${cwd}/restored`, `${cwd}/copy-${index}`, { recursive: true });
     const line = `start --data-dir=copy-${index} ${flag}`;
-    assert.match(await outputOf(line, { KAFKA_AUTHORIZER_CLASS_NAME: "" }), /listens on/);
+    assert.match(await outputOf(line), /listens on/);
   }
 });

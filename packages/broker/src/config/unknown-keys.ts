@@ -19,6 +19,8 @@ const otherKafkaKeys = [
   /^group\.streams\.acceptable\.recovery\.lag$/,
 ];
 const LISTENER_PREFIX = /^listener\.name\.[^.]*\.(?:(?:plain|scram-sha-\d+|oauthbearer)\.)?/;
+/** Correcting a key that was ignored so far changes the broker, and can shorten its retention. */
+const REMOVAL_ADVICE = "The key has no effect, so removing it keeps an existing broker unchanged.";
 const topicKeys: ReadonlyMap<string, TopicConfigDefinition> = new Map(Object.entries(topicConfigs));
 
 /** The meaning of an unknown key that is evidently a mistake. */
@@ -38,8 +40,9 @@ export function judgeUnknownKey(entry: ConfigEntry, configured: ConfigTexts): Se
 
   if (mistake !== undefined) {
     // Many files set both keys to be safe, and then nothing is lost.
-    const isRedundant = configured.get(mistake.intendedKey ?? "") === value.trim();
-    if (isStrict || !isRedundant) return { problem: { key, source, problem: mistake.text } };
+    const isRedundant = ["", configured.get(mistake.intendedKey ?? "")].includes(value.trim());
+    if (isStrict || !isRedundant)
+      return { problem: { key, source, problem: `${mistake.text} ${REMOVAL_ADVICE}` } };
   }
 
   const unknown = brokerConfigTable.has(key)

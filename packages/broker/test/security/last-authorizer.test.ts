@@ -107,3 +107,21 @@ test("a damaged file of controller settings does not prevent a start", async () 
 
   await start();
 });
+
+test("a broker that has users but neither SCRAM nor an authorizer logs a warning", async () => {
+  const runtime = simulatedRuntime({ seed: 1 });
+  const lines: string[] = [];
+  const options = { runtime, dataDir: "/data", logger: loggerInto(lines) };
+  const isWarned = () => lines.some((line) => line.includes("has SCRAM users"));
+
+  await runtime.run(async () => {
+    await using broker = await startBroker(options);
+    await using kafka = new Kafka({ ...broker.clientOptions(), runtime });
+    const user = { user: "ana", mechanism: "SCRAM-SHA-256", password: "secret" } as const;
+    await kafka.admin().alterUserScramCredentials([user]);
+  });
+  assert.equal(isWarned(), false);
+
+  await runtime.run(async () => (await startBroker(options)).close());
+  assert.equal(isWarned(), true);
+});

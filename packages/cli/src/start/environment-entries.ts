@@ -101,7 +101,10 @@ function mappedEntries(environment: Environment): ConfigEntry[] {
         return topicEntries(source, environment);
       if (JVM_VARIABLE.test(source) || SERVICE_VARIABLE.test(`${source}=${value}`)) return [];
       if (isBitnamiVariable(source) || Object.hasOwn(commandVariables, source)) return [];
-      return { key: keyOf(source), value: unescapeValue(value), source };
+      const key = keyOf(source);
+      // Compose passes an undefined variable as an empty one, which must not disable authorization.
+      if (key === "authorizer.class.name" && value.trim() === "") return [];
+      return { key, value: unescapeValue(value), source };
     });
 }
 

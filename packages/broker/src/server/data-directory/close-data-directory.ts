@@ -2,8 +2,9 @@ import type { Disk } from "@naru/runtime";
 import { closeToOthers } from "@naru/runtime/node";
 import { parsePartitionDirectory } from "./partition-directories.ts";
 
-/** The journal, and saved records. */
-const FILES_WITH_RECORDS = /^naru-|\.((un)?committed|damaged|detached)\.log$/;
+/** The journal, the first users' credentials, and saved records. */
+const FILES_WITH_RECORDS =
+  /^naru-|^bootstrap\.checkpoint$|\.((un)?committed|damaged|detached)\.log$/;
 
 /**
  * Removes the access of other users from a data directory, which protects all its files. If that is

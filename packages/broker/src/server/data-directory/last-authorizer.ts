@@ -39,8 +39,8 @@ export function checkLastAuthorizer(
   const problem =
     `${path} was last used with an authorizer, and this start has none, so every client would ` +
     `have full access. Start with --secure or the previous security settings. To disable ` +
-    `authorization, start once with an empty ${KEY}: --set ${KEY}= (with --config-from-env: ` +
-    `KAFKA_AUTHORIZER_CLASS_NAME=, in code: config: { "${KEY}": "" }).`;
+    `authorization, start once with an empty ${KEY}: --set ${KEY}= (` +
+    `in code: config: { "${KEY}": "" }).`;
   throw new ConfigError([{ key: KEY, problem }]);
 }
 

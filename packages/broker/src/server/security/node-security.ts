@@ -116,6 +116,7 @@ export class NodeSecurity implements ServerSecurity {
       );
     controller.subscribe((delta) => this.#applyDelta(delta));
     if (this.listeners.hasTls) this.#watchStores();
+    this.#warnOfUnusedUsers();
 
     const names = [...this.layers.broker.keys(), ...this.layers.clusterDefault.keys()];
     for (const name of names.filter((key) => isAuthenticationKey(listenerConfigBase(key) ?? key))) {
@@ -125,6 +126,21 @@ export class NodeSecurity implements ServerSecurity {
         `${name} has a dynamic value, which Naru ignores. Set it in the configuration file.`,
       );
     }
+  }
+
+  /** A node that has ACLs gets another warning. */
+  #warnOfUnusedUsers(): void {
+    const { scramCredentials, acls } = this.#image;
+    const isBroker = this.#options.settings.config.processRoles.includes("broker");
+    const isOpen = isBroker && !this.hasAuthorizer && !this.listeners.hasScram;
+    if (!isOpen || scramCredentials.size === 0 || acls.size > 0) return;
+
+    advise(
+      this.#options,
+      "NARU_ACLS_NOT_ENFORCED",
+      "The cluster has SCRAM users, but no listener of this broker uses SCRAM. To authenticate " +
+        "them, start with --secure or the previous security settings.",
+    );
   }
 
   close(): void {
