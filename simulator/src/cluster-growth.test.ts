@@ -165,6 +165,48 @@ scenario("growth keeps a topic with two replicas writable during a restart", asy
   await c.kafka.producer().send({ topic: "pair", value: "x" });
 });
 
+scenario("growth sets no minimum ISR that two replicas of the offsets would need", async (c) => {
+  await c.singleNode({ "offsets.topic.replication.factor": 2 });
+  await Promise.all([c.broker(2), c.broker(3)]);
+  await c.settle();
+  await c.useInternalTopics();
+  assert.deepEqual([await c.inSync(OFFSETS), await c.minIsrOf(OFFSETS)], [[2], 1]);
+});
+
+scenario("a log that has lost its end is intact after it is replicated", async (c) => {
+  const first = await c.singleNode();
+  await c.admin.createTopic({ name: "orders" });
+  const send = (value: string) => c.kafka.producer().send({ topic: "orders", value });
+  for (const value of "abc") await send(value);
+  await first.close();
+  const segment = c.runtime.disk.open(`/node-1/orders-0/${"0".repeat(20)}.log`, {
+    mode: "existing",
+  });
+  segment.truncate(segment.bytes / 3);
+
+  const restarted = await c.singleNode();
+  const second = await c.broker(2);
+  await c.admin.alterPartitionReassignments([
+    { topic: "orders", partition: 0, targetReplicas: [1, 2] },
+  ]);
+  await c.settle();
+  assert.deepEqual(await c.inSync("orders"), [2]);
+  await second.close();
+  await send("d");
+  await restarted.close();
+  await c.singleNode();
+  await c.broker(2);
+  await c.settle();
+
+  const records = await Array.fromAsync(
+    c.kafka.consumer({ topics: ["orders"] }).records({ until: "end" }),
+  );
+  assert.deepEqual(
+    records.map(({ offset, value }) => `${offset}${String(value)}`),
+    ["0a", "3d"],
+  );
+});
+
 scenario("growth keeps a stored minimum ISR", async (c) => {
   await c.singleNode();
   await c.admin.incrementalAlterConfigs([{ type: "broker", name: "", set: { [MIN_ISR]: "1" } }]);

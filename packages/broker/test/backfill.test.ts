@@ -115,3 +115,16 @@ test("a replay of the journal does not renew the modification time of a segment"
     for (const { modifiedMs } of segments) assert.ok(modifiedMs <= crashMs);
   });
 });
+
+test("records whose timestamps stand still expire while more arrive", () =>
+  withSimulatedBroker(
+    async (world) => {
+      await backfill(world);
+      for (const value of ["a", "b", "c", "d"]) {
+        await valuesAfter(4, world);
+        await world.client.produce(orders, batchOf([value], { timestamp: 1 }));
+      }
+      assert.deepEqual(await valuesAfter(0, world), ["b", "c", "d"]);
+    },
+    { config },
+  ));

@@ -5,6 +5,7 @@ import { Kafka } from "@naru/client";
 import { errorByCode } from "@naru/protocol";
 import { offsetForLeaderEpochCall } from "@naru/protocol/messages/offset-for-leader-epoch";
 import { silentLogger, type Disk } from "@naru/runtime";
+import { replaceFile } from "../src/log/checkpoint-file.ts";
 import { offsetFileName } from "../src/log/file-names.ts";
 import { orders } from "./crash-workload.ts";
 import { batchOf } from "./test-client.ts";
@@ -66,6 +67,22 @@ for (const [name, damage, left] of damages) {
       }));
   }
 }
+
+test("a log continues after more lost offsets than one batch can span", () =>
+  withSimulatedBroker(async (world) => {
+    await fillSegments(world, orders);
+    await world.broker.close();
+
+    const second = await killAndRestart(world, (disk) =>
+      replaceFile(
+        disk,
+        "/data/recovery-point-offset-checkpoint",
+        Buffer.from("0\n1\norders 0 5000000000\n"),
+      ),
+    );
+    assert.equal((await second.send(orders, "9")).baseOffset, 5_000_000_000);
+    assert.equal(await consumeAll(await killAndRestart(second)), "0123456789");
+  }));
 
 test("after a kill, the checkpointed high watermark counts too", () =>
   withSimulatedBroker(async (world) => {
@@ -129,23 +146,30 @@ test("an idempotent producer continues its sequence after the lost batches", () 
     assert.deepEqual(await send(second, 3), { error: "NONE", baseOffset: 3 });
   }));
 
-test("a transaction whose marker was lost does not reopen, even after another crash", () =>
+test("a transaction whose abort marker was lost stays open, even after another crash", () =>
   withSimulatedBroker(async (world) => {
     await world.client.createTopic("orders", { configs: { "segment.ms": "1000" } });
-    await clientOf(world)
+    const aborted = clientOf(world)
       .producer({ transactionalId: "t" })
       .transaction(async (transaction) => {
         await transaction.send({ ...orders, value: "a" });
         await world.sim.clock.after(1_500);
+        throw new Error("abort");
       });
+    await assert.rejects(aborted, /abort/);
     await world.sim.clock.after(500);
     await world.broker.close();
 
     const second = await killAndRestart(world, (disk) => disk.unlink(segment(1)));
-    assert.equal(await consumeAll(second), "a");
+    assert.match(losses(second).join(), /A transaction is open at offset 0/);
+    assert.equal(await consumeAll(second), "");
+
     const third = await killAndRestart(second);
+    const admin = clientOf(third).admin();
+    const [open] = (await admin.describeProducers([orders]))[0]!.producers;
+    await admin.abortTransaction({ ...orders, ...open! });
     await third.send(orders, "b");
-    assert.equal(await consumeAll(third), "ab");
+    assert.equal(await consumeAll(third), "b");
   }));
 
 test("a group coordinator loads and compacts a log that has lost its end", () =>

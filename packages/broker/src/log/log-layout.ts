@@ -104,7 +104,7 @@ export class LogLayout {
     const { config, cleanedOffset, segments } = this.#core;
     if (config.cleanupCompact || cleanedOffset !== undefined) return true;
     return segments.all.some((segment) => {
-      // A lone empty batch marks the end of lost offsets.
+      // A lone empty batch spans lost offsets.
       if (segment.sizeBytes === BATCH_HEADER_BYTES) return false;
 
       let expected = segment.baseOffset;

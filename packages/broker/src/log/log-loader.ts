@@ -247,7 +247,7 @@ class LogLoader {
     return endOffset;
   }
 
-  /** Returns whether offsets are missing before a segment. A lone empty batch ends such a gap. */
+  /** Returns whether offsets are missing before a segment. A lone empty batch spans such offsets. */
   #followsGap(index: number, endOffset: number): boolean {
     const previous = this.#foundSegments[index - 1]?.segment;
     const { baseOffset } = this.#foundSegments[index]!.segment;
@@ -337,8 +337,9 @@ class LogLoader {
     await carryProducersTo(endOffsetMin, this.#options);
     // An empty segment may have the name of the new one.
     const last = this.#foundSegments.at(-1)!.segment;
-    if (last.baseOffset === endOffsetMin - 1) this.#foundSegments.pop()!.segment.close();
-    await writeEmptyBatch(this.#addSegment(endOffsetMin - 1), this.#options);
+    if (last.baseOffset === logEndOffset) this.#foundSegments.pop()!.segment.close();
+    for (let offset = logEndOffset; offset < endOffsetMin;)
+      offset = await writeEmptyBatch(this.#addSegment(offset), endOffsetMin, this.#options);
     this.#addSegment(endOffsetMin);
 
     this.#skippedFrom = logEndOffset;

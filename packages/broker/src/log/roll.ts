@@ -72,7 +72,9 @@ export function claimOverdueRoll(core: LogCore): boolean {
 function isTooOld(active: Segment, next: NextBatch, { config, clock }: RollContext): boolean {
   if (active.sizeBytes === 0) return false;
   const first = active.firstTimestamp;
-  const ageMs = first >= 0 ? next.maxTimestamp - first : clock.nowMs() - active.createdMs;
+  // Each write renews a segment's retention, so it must also roll if its timestamps stand still.
+  const writtenMs = clock.nowMs() - Math.max(active.createdMs, first);
+  const ageMs = first >= 0 ? Math.max(next.maxTimestamp - first, writtenMs) : writtenMs;
   return ageMs > config.segmentMs - active.jitterMs;
 }
 

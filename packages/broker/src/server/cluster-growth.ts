@@ -209,7 +209,8 @@ function minIsrOfGrownNode(image: MetadataImage, configs: ClusterConfigs): numbe
   const hasTwoReplicas = [...image.topics.all()].some(({ partitions }) =>
     [...partitions.values()].some(({ replicas }) => replicas.length === 2),
   );
-  if (hasTwoReplicas || broker.defaultReplicationFactor < FULL_REPLICATION) return undefined;
+  if (hasTwoReplicas || broker.offsetsTopicReplicationFactor === 2) return undefined;
+  if (broker.defaultReplicationFactor < FULL_REPLICATION) return undefined;
   return replicationFor(FULL_REPLICATION).minIsr;
 }
 

@@ -318,8 +318,6 @@ function logGaps(check: DamageCheck, replica: ReplicaId, log: Log): void {
   const gaps = log.layout
     .findGaps()
     .filter(({ startOffset, endOffset }) => endOffset > Math.max(startOffset, log.logStartOffset))
-    // `checkEnd` reports the offsets that this start has skipped.
-    .filter(({ startOffset }) => startOffset !== log.recovery.skippedFrom)
     .map(({ startOffset, endOffset }) => `offsets ${startOffset} to ${endOffset - 1} are missing.`);
   const gapProblems = gaps.length > 0 ? gaps : [checkOrphans(log)];
   for (const damage of [checkStart(check, replica, log), ...gapProblems]) {
@@ -385,8 +383,7 @@ function checkEnd(
   log: Log,
 ): string | undefined {
   const { skippedFrom } = log.recovery;
-  if (skippedFrom !== undefined)
-    return `the log ends at offset ${skippedFrom}, but had reached offset ${log.logEndOffset}, where new records will start.`;
+  if (skippedFrom !== undefined) return describeSkip(log, skippedFrom);
 
   const name = nameOf(replica);
   const recoveryPoint = logs.checkpoints.offsetOf("recoveryPoint", name) ?? 0;
@@ -396,4 +393,10 @@ function checkEnd(
   const expected = Math.max(recoveryPoint, highWatermark);
   if (log.logEndOffset >= expected) return undefined;
   return `the log ends at offset ${log.logEndOffset}, but was durable up to offset ${expected}.`;
+}
+
+function describeSkip({ logEndOffset, lastStableOffset }: Log, skippedFrom: number): string {
+  const skip = `the log ends at offset ${skippedFrom}, but had reached offset ${logEndOffset}, where new records will start.`;
+  if (lastStableOffset >= skippedFrom) return skip;
+  return `${skip} A transaction is open at offset ${lastStableOffset}. If its marker was lost, abort it with kafka-transactions.sh.`;
 }
