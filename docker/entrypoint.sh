@@ -51,7 +51,7 @@ keeps_own_data() {
 # Uses a volume at Bitnami's path, unless that would abandon existing data.
 select_bitnami_volume() {
   if keeps_own_data; then
-    echo "naru: data is stored in $own, not in the volume at ${bitnami%/*}. To use that volume instead, set KAFKA_LOG_DIRS=$bitnami/data." >&2
+    echo "naru: data is stored in $own, not in the volume at ${bitnami%/*}. To use that volume, set KAFKA_LOG_DIRS=$bitnami/data. If it has no data yet, move the data there first." >&2
   elif mkdir -p "$bitnami/data" 2>/dev/null && [ -w "$bitnami/data" ]; then
     KAFKA_LOG_DIRS=$bitnami/data
   else

@@ -250,7 +250,12 @@ export class SimulatedCluster {
   #startController(): Promise<Controller> {
     return startController({
       ...this.#brokerOptions(CONTROLLER, 9093),
-      config: { "node.id": 100, "min.insync.replicas": 2, ...this.#config },
+      config: {
+        "node.id": 100,
+        "default.replication.factor": 1,
+        "min.insync.replicas": 2,
+        ...this.#config,
+      },
     });
   }
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
-import { errorByCode } from "@naru/protocol";
+import { batchesIn, errorByCode } from "@naru/protocol";
 import { offsetForLeaderEpochCall } from "@naru/protocol/messages/offset-for-leader-epoch";
 import { silentLogger, type Disk } from "@naru/runtime";
 import { replaceFile } from "../src/log/checkpoint-file.ts";
@@ -146,30 +146,86 @@ test("an idempotent producer continues its sequence after the lost batches", () 
     assert.deepEqual(await send(second, 3), { error: "NONE", baseOffset: 3 });
   }));
 
-test("a transaction whose abort marker was lost stays open, even after another crash", () =>
+test("a transaction whose marker was lost is aborted, also after another crash", () =>
   withSimulatedBroker(async (world) => {
     await world.client.createTopic("orders", { configs: { "segment.ms": "1000" } });
-    const aborted = clientOf(world)
-      .producer({ transactionalId: "t" })
-      .transaction(async (transaction) => {
-        await transaction.send({ ...orders, value: "a" });
-        await world.sim.clock.after(1_500);
-        throw new Error("abort");
-      });
-    await assert.rejects(aborted, /abort/);
+    const sendWith = (at: BrokerFixture, value: string): Promise<void> =>
+      clientOf(at)
+        .producer({ transactionalId: "t" })
+        .transaction(async (transaction) => {
+          await transaction.send({ ...orders, value });
+          await at.sim.clock.after(1_500);
+          if (value === "a") throw new Error("abort");
+        });
+    await assert.rejects(sendWith(world, "a"), /abort/);
     await world.sim.clock.after(500);
     await world.broker.close();
 
     const second = await killAndRestart(world, (disk) => disk.unlink(segment(1)));
+    assert.match(
+      second.lines.join(),
+      /aborted the transaction of producer 0 that began at offset 0/,
+    );
+    await sendWith(second, "b");
+    await second.sim.clock.after(500);
+    assert.equal(await consumeAll(second), "b");
+    assert.equal(await consumeAll(await killAndRestart(second)), "b");
+  }));
+
+test("a transaction stays open if no snapshot shows that it has ended", () =>
+  withSimulatedBroker(async (world) => {
+    await world.client.createTopic("orders", { configs: { "segment.ms": "1000" } });
+    await clientOf(world)
+      .producer({ transactionalId: "t" })
+      .transaction(async (transaction) => {
+        await transaction.send({ ...orders, value: "a" });
+        await world.sim.clock.after(1_500);
+      });
+    await world.sim.clock.after(6_000);
+
+    const second = await killAndRestart(world, (disk) => disk.unlink(segment(1)));
     assert.match(losses(second).join(), /A transaction is open at offset 0/);
     assert.equal(await consumeAll(second), "");
+  }));
 
-    const third = await killAndRestart(second);
-    const admin = clientOf(third).admin();
-    const [open] = (await admin.describeProducers([orders]))[0]!.producers;
-    await admin.abortTransaction({ ...orders, ...open! });
-    await third.send(orders, "b");
-    assert.equal(await consumeAll(third), "b");
+test("a lookup by time finds the records that follow a shortened segment", () =>
+  withSimulatedBroker(async (world) => {
+    await world.client.createTopic("orders");
+    await world.send(orders, "0");
+    await world.sim.clock.after(1_000);
+    const lostMs = world.sim.clock.nowMs();
+    await world.send(orders, "1");
+    await world.broker.close();
+
+    const second = await killAndRestart(world, (disk) => {
+      const file = disk.open(segment(0), { mode: "existing" });
+      file.truncate(file.bytes / 2);
+    });
+    // Apache Kafka searches only the first segment whose time index has a later timestamp.
+    const timeIndex = second.machine.disk.readWhole(segment(0).replace(".log", ".timeindex"), 100);
+    assert.ok(Number(Buffer.from(timeIndex).readBigInt64BE(timeIndex.length - 12)) < lostMs);
+    assert.equal(await second.client.offset(orders, lostMs), 1);
+  }));
+
+test("the lost range ends with a control record, which KafkaJS needs to advance", () =>
+  withSimulatedBroker(async (world) => {
+    await fillSegments(world, orders);
+    await world.broker.close();
+    const second = await killAndRestart(world, (disk) => disk.unlink(segment(6)));
+
+    const batches = [...batchesIn(second.machine.disk.readWhole(segment(6), 1_000))];
+    assert.deepEqual(
+      batches.map(({ baseOffset, lastOffset, count, isControl }) => [
+        baseOffset,
+        lastOffset,
+        count,
+        isControl,
+      ]),
+      [
+        [6, 7, 0, false],
+        [8, 8, 1, true],
+      ],
+    );
   }));
 
 test("a group coordinator loads and compacts a log that has lost its end", () =>

@@ -102,7 +102,9 @@ test("a last segment that ends inside a durable batch does not prevent startup",
     await world.broker.close();
     const again = await killAndRestart(world, shorten(6, 1.95));
     assert.match(losses(again).join(), /ends at offset 7, but had reached offset 9/);
-    assert.equal((await valuesOf(again, orders)).join(""), "0123456");
+    const { records } = await again.client.fetchAll(orders);
+    // The last offset is a transaction marker.
+    assert.deepEqual([...records.keys()], [0, 1, 2, 3, 4, 5, 6, 8]);
   }));
 
 for (const batchIndex of [0, 2]) {

@@ -43,6 +43,19 @@ test("a near miss in a file is an error, which names the intended key", () => {
     assert.throws(() => notesOf(FILE, key), { message: new RegExp(`mean ${intended}\\?`) }, key);
 });
 
+test("a suggested key has the same unit, or comes with advice to convert the value", () => {
+  for (const key of [
+    "log.retention.hour",
+    "log.retention.minute",
+    "log.roll.hour",
+    "log.roll.huors",
+  ]) {
+    const intended = key.replace(/h\w+$/, "hours").replace(/minute$/, "minutes");
+    assert.throws(() => notesOf(FILE, key), { message: new RegExp(`mean ${intended}\\? The key`) });
+  }
+  assert.throws(() => notesOf(FILE, "log.retention.days"), /Convert the value/);
+});
+
 test("a mistaken key in a file is only noted if the intended key has the same value", () => {
   assert.equal(notesOf(FILE, "max.message.bytes=99", "message.max.bytes=99").length, 1);
   assert.throws(() => notesOf(FILE, "max.message.bytes=99", "message.max.bytes=50"), /removing it/);

@@ -19,9 +19,14 @@ export function isNearMiss(key: string, known: string): boolean {
   if (index === undefined || others.length > 0) return false;
 
   const [word, knownWord] = [words[index]!, knownWords[index]!];
-  const isLast = index === words.length - 1;
-  const isOtherUnit = isLast && units.some((unit) => unit.test(word) && unit.test(knownWord));
-  return isOtherUnit || isMisspelled({ word, knownWord });
+  return hasOtherUnit(key, known) || isMisspelled({ word, knownWord });
+}
+
+/** Returns whether two keys end in different units of one kind, such as days and milliseconds. */
+export function hasOtherUnit(key: string, known: string): boolean {
+  const [word, knownWord] = [wordsOf(key).at(-1)!, wordsOf(known).at(-1)!];
+  if (word === knownWord || `${word}s` === knownWord) return false;
+  return units.some((unit) => unit.test(word) && unit.test(knownWord));
 }
 
 function isMisspelled({ word, knownWord }: { word: string; knownWord: string }): boolean {

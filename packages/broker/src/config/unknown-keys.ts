@@ -1,9 +1,9 @@
-import { suggestKey, type ConfigEntry, type SettingFinding } from "@naru/config";
+import { nearestKey, suggestKey, type ConfigEntry, type SettingFinding } from "@naru/config";
 import { brokerConfigTable } from "./broker-configs.ts";
 import { KAFKA_CONTROLLER_KEY } from "./combined-node.ts";
 import { listenerConfigBase, type ConfigTexts } from "./config-layers.ts";
 import { isListenerKey } from "./listener-config.ts";
-import { isNearMiss } from "./near-miss.ts";
+import { hasOtherUnit, isNearMiss } from "./near-miss.ts";
 import { topicConfigs, type TopicConfigDefinition } from "./topic-configs.ts";
 
 /** Files and variables are shared with Apache Kafka and its plug-ins. These sources are not. */
@@ -74,13 +74,17 @@ function nearMissMistake(key: string): Mistake | undefined {
   if (brokerConfigTable.has(listenerConfigBase(key) ?? key)) return undefined;
 
   const prefix = LISTENER_PREFIX.exec(key)?.[0] ?? "";
-  const [known] =
-    [...brokerConfigTable]
-      .filter(([name, { state }]) => state !== "does-not-apply" && (!prefix || isListenerKey(name)))
-      .find(([name]) => isNearMiss(key.slice(prefix.length), name)) ?? [];
+  const name = key.slice(prefix.length);
+  const candidates = [...brokerConfigTable]
+    .filter(([each, { state }]) => state !== "does-not-apply" && (!prefix || isListenerKey(each)))
+    .map(([each]) => each)
+    .filter((each) => isNearMiss(name, each));
+  // `log.retention.hour` is nearer to `.hours` than to `.ms`, which would change the value's unit.
+  const known = nearestKey(name, candidates) ?? candidates[0];
   if (known === undefined) return undefined;
 
   const intendedKey = prefix + known;
+  const conversion = hasOtherUnit(name, known) ? " Convert the value to that key's unit." : "";
   const text = `${key} is not a known broker configuration. Did you mean ${intendedKey}?`;
-  return { intendedKey, text };
+  return { intendedKey, text: text + conversion };
 }

@@ -1,4 +1,4 @@
-import { BATCH_HEADER_BYTES, RecordBatch } from "@naru/protocol";
+import { RecordBatch } from "@naru/protocol";
 
 import { checkFileAtPath, checkNoLeadingHole } from "./changed-files.ts";
 import type { LogCore } from "./log-core.ts";
@@ -104,9 +104,6 @@ export class LogLayout {
     const { config, cleanedOffset, segments } = this.#core;
     if (config.cleanupCompact || cleanedOffset !== undefined) return true;
     return segments.all.some((segment) => {
-      // A lone empty batch spans lost offsets.
-      if (segment.sizeBytes === BATCH_HEADER_BYTES) return false;
-
       let expected = segment.baseOffset;
       let hasGap = false;
       walkHeaders(segment.file, { from: 0, to: segment.sizeBytes }, (bytes, position) => {

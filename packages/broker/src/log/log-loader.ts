@@ -9,7 +9,6 @@
  * - A log that ends below `endOffsetMin` skips the lost offsets.
  * - In both cases, producer state is rebuilt from the newest valid snapshot and the later batches.
  */
-import { BATCH_HEADER_BYTES } from "@naru/protocol";
 import type { DiskEntry, Workers } from "@naru/runtime";
 import type { BufferPool } from "./buffer-pool.ts";
 import { CorruptLogError } from "./corrupt-log-error.ts";
@@ -26,11 +25,11 @@ import { replaySegment, verifySegment } from "./segment-recovery.ts";
 import type { ReplayedState } from "./segment-recovery.ts";
 import { Segment } from "./segment.ts";
 import type { SegmentContext, SegmentFiles } from "./segment.ts";
-import { carryProducersTo, writeEmptyBatch } from "./skip-lost-offsets.ts";
+import { skipLostOffsets } from "./skip-lost-offsets.ts";
 
 export interface LoadOptions extends Pick<
   LogOptions,
-  "highWatermark" | "endOffsetMin" | "setAside" | "saveTail"
+  "highWatermark" | "endOffsetMin" | "isInternal" | "setAside" | "saveTail"
 > {
   readonly context: SegmentContext;
   /** The contents of the log's directory. Empty if the directory is new. */
@@ -220,7 +219,7 @@ class LogLoader {
       const { segment } = this.#foundSegments[index]!;
       if (this.#isCrashGap(endOffset, segment.baseOffset))
         return await this.#truncateAt(endOffset, index);
-      if (this.#followsGap(index, endOffset)) await this.#reloadProducersAt(segment.baseOffset);
+      if (endOffset < segment.baseOffset) await this.#reloadProducersAt(segment.baseOffset);
 
       const startOffset = Math.max(endOffset, segment.baseOffset);
       const nextBaseOffset =
@@ -245,13 +244,6 @@ class LogLoader {
     }
 
     return endOffset;
-  }
-
-  /** Returns whether offsets are missing before a segment. A lone empty batch spans such offsets. */
-  #followsGap(index: number, endOffset: number): boolean {
-    const previous = this.#foundSegments[index - 1]?.segment;
-    const { baseOffset } = this.#foundSegments[index]!.segment;
-    return endOffset < baseOffset || previous?.sizeBytes === BATCH_HEADER_BYTES;
   }
 
   /** Sets aside the segments from `index` on, and returns `endOffset`. */
@@ -334,12 +326,16 @@ class LogLoader {
     const { endOffsetMin = 0 } = this.#options;
     if (logEndOffset >= endOffsetMin) return logEndOffset;
 
-    await carryProducersTo(endOffsetMin, this.#options);
-    // An empty segment may have the name of the new one.
+    // The indexes of a shortened segment still describe the lost records.
     const last = this.#foundSegments.at(-1)!.segment;
+    const { disk } = this.#options.context;
+    await keepModifiedTime(disk, last.file, () => last.truncateTo(logEndOffset));
+
+    // An empty segment may have the name of the new one.
     if (last.baseOffset === logEndOffset) this.#foundSegments.pop()!.segment.close();
-    for (let offset = logEndOffset; offset < endOffsetMin;)
-      offset = await writeEmptyBatch(this.#addSegment(offset), endOffsetMin, this.#options);
+    const addSegment = (baseOffset: number): Segment => this.#addSegment(baseOffset);
+    const lost = { startOffset: logEndOffset, endOffset: endOffsetMin, addSegment };
+    await skipLostOffsets(lost, this.#options);
     this.#addSegment(endOffsetMin);
 
     this.#skippedFrom = logEndOffset;
