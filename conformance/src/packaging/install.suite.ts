@@ -21,8 +21,8 @@ const INSTALLED_BYTES_MAX = 25_000_000;
 /** Pairs of a major version of npm and a source. `--all` runs every pair. */
 const installations = [
   [11, "tarball"],
-  [12, "git URL"],
   [12, "tarball"],
+  [12, "git URL"],
   [11, "git URL"],
 ] as const;
 const exampleOutputs: Readonly<Record<string, RegExp>> = {
@@ -59,8 +59,7 @@ export const install: Suite = {
       tarball: [tarball],
       "git URL": ["--allow-git=root", `git+${pathToFileURL(repository).href}`],
     };
-    if (!context.isLong)
-      context.note("--all adds: each source with each npm, and further examples");
+    if (!context.isLong) context.note("--all adds: the git URL, and further examples");
     for (const [npmMajor, source] of context.isLong ? installations : installations.slice(0, 2))
       await checkNpmInstall(context, npmMajor, source, sources[source]);
 

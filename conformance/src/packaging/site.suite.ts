@@ -6,7 +6,7 @@ import { launchChromium } from "@naru/harness/console/chromium";
 import { command } from "@naru/harness/prerequisites";
 import { output, run } from "@naru/harness/processes";
 import type { Page } from "playwright-core";
-import type { Suite } from "../runner/suite.ts";
+import { SkipError, type Suite } from "../runner/suite.ts";
 
 const LIMIT_MS = 900_000;
 const PAGE_LIMIT_MS = 120_000;
@@ -20,22 +20,17 @@ const siteDirectory = path.join(repository, "site");
 export const site: Suite = {
   name: "site",
   about:
-    "the documentation site: links, search, layout, diagrams and the API reference, in Chromium",
+    "with --all, the documentation site: links, search, layout, diagrams and the API reference",
   targets: ["naru"],
   needs: [command("chromium")],
   limitMs: 1_800_000,
   checkLimitMs: LIMIT_MS,
-  async run({ check, directory, isLong, note }) {
-    const apiFlags = isLong ? [] : ["--api=testing", "--api=lab"];
-    if (!isLong) note("--all adds: the API reference of the other entry points");
+  async run({ check, directory, isLong }) {
+    if (!isLong) throw new SkipError("it runs with --all only");
 
     await check("the site builds with no broken link", async () => {
       const options = { cwd: repository, limitMs: LIMIT_MS };
-      const log = await output(
-        "npm",
-        ["run", "docs", "--", `--base=${BASE}`, ...apiFlags],
-        options,
-      );
+      const log = await output("npm", ["run", "docs", "--", `--base=${BASE}`], options);
       assert.match(log, /checked \d{3,} pages, and found 0 broken links/);
     });
     await check("the link check finds a missing page, anchor and image", () =>
