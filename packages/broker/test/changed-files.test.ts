@@ -107,5 +107,7 @@ test("recovery saves the valid batches after a hole", () =>
       disk.readWhole(`/data/${saved?.name}`, 1_000),
       bytes.subarray(bytes.length / 3),
     );
-    assert.equal((await valuesOf(again, orders)).join(""), "012345");
+    // The last offset is the marker that ends the lost range.
+    const { records } = await again.client.fetchAll(orders);
+    assert.deepEqual([...records.keys()], [0, 1, 2, 3, 4, 5, 8]);
   }));
