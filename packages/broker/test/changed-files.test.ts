@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { Disk } from "@naru/runtime";
 import { offsetFileName } from "../src/log/file-names.ts";
 import { orders } from "./crash-workload.ts";
-import { killAndRestart, fillSegments, withSimulatedBroker, valuesOf } from "./world.ts";
+import { killAndRestart, fillSegments, withSimulatedBroker } from "./world.ts";
 
 const segment = (offset: number): string => `/data/orders-0/${offsetFileName(offset, ".log")}`;
 
