@@ -5,7 +5,7 @@
  *        -> (if new: all others become voters) -> the broker joins the quorum like any other
  *
  * Naru's lock comes first and is held to the end, because Naru rejects a directory that Kafka has
- * locked. Kafka cannot see Naru's lock.
+ * locked. Before each launch, Naru hands the record lock on `.lock` to the controller.
  */
 import { ConfigError } from "@naru/config";
 import { LinkedAbortController } from "@naru/runtime";
