@@ -1,7 +1,13 @@
 import type { ToolName } from "@naru/harness/apache-kafka/tools";
 import { transactionArgLines } from "../parity/transactions.ts";
 import type { CommandOptions } from "./compare-output.ts";
-import { sortLines, withDurationInHours, withoutIds, withoutNumbers } from "./normalize-output.ts";
+import {
+  sortLines,
+  withDurationInHours,
+  withoutEmptyFirstAssignment,
+  withoutIds,
+  withoutNumbers,
+} from "./normalize-output.ts";
 import { withoutNewerApis } from "../../newer-kafka/newer-apis.ts";
 
 export type CommandCase = readonly [tool: ToolName, argLine: string, options?: CommandOptions];
@@ -56,7 +62,7 @@ export const recordCommands: readonly CommandCase[] = [
   ...["classic", "consumer"].map((protocol): CommandCase => [
     "kafka-verifiable-consumer",
     `--topic %-second --group-id %-verified-${protocol} --group-protocol ${protocol} --reset-policy earliest --max-messages 3`,
-    { isKafkaToolOnly: true, endsProcess: true },
+    { isKafkaToolOnly: true, endsProcess: true, normalize: withoutEmptyFirstAssignment },
   ]),
   ["kafka-delete-records", "--offset-json-file FOLDER/delete.json"],
   ["kafka-console-consumer", "--topic %-second --partition 0 --offset 1 --max-messages 1"],

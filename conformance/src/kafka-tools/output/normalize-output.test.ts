@@ -1,6 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { maskVariableText, withDurationInHours, withoutIds } from "./normalize-output.ts";
+import {
+  maskVariableText,
+  withDurationInHours,
+  withoutEmptyFirstAssignment,
+  withoutIds,
+} from "./normalize-output.ts";
 
 test("an ID is masked even if it contains text that looks like a name prefix or a time", () => {
   for (const part of ["-k-", "-n-", "-1700000000000-"]) {
@@ -32,4 +37,19 @@ test("hanging transactions may differ by a minute, but not by an hour or in othe
   assert.notEqual(hanging(1, 60), hanging(1, 0));
   assert.notEqual(hanging(1, 60), hanging(2, 60));
   assert.equal(withDurationInHours("StartOffset\t\n61\t\n"), "StartOffset\t\n61\t\n");
+});
+
+const events = (...lines: string[]) =>
+  lines.map((line) => `{"timestamp":<time>,"name":${line}}\n`).join("");
+
+test("an empty assignment is ignored only if it is the first one", () => {
+  const started = '"startup_complete"';
+  const empty = '"partitions_assigned","partitions":[]';
+  const assigned = '"partitions_assigned","partitions":[{"topic":"%-second","partition":0}]';
+  assert.equal(
+    withoutEmptyFirstAssignment(events(started, empty, assigned)),
+    events(started, assigned),
+  );
+  const emptyLater = events(started, assigned, empty);
+  assert.equal(withoutEmptyFirstAssignment(emptyLater), emptyLater);
 });

@@ -44,3 +44,15 @@ export function withDurationInHours(text: string): string {
 
   return text.replaceAll(/\d+(?= *\t$)/gm, (minutes) => `<${Math.floor(Number(minutes) / 60)} h>`);
 }
+
+/**
+ * Removes an empty first assignment from the output of `kafka-verifiable-consumer`. With the
+ * consumer protocol, Kafka's client reports one if it receives its assignment before the metadata
+ * that maps the topic IDs to names.
+ */
+export function withoutEmptyFirstAssignment(text: string): string {
+  return text.replace(
+    /(?<="startup_complete"\}\n).*"partitions_assigned","partitions":\[\]\}\n/,
+    "",
+  );
+}
