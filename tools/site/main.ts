@@ -18,11 +18,10 @@ const siteDirectory = path.join(root, "site");
 const generator = path.join(import.meta.dirname, "generator");
 const pagesDirectory = path.join(generator, "pages");
 
-const { base, serve, api } = parseArgs({
+const { base, serve } = parseArgs({
   options: {
     base: { type: "string", default: "/" },
     serve: { type: "boolean", default: false },
-    api: { type: "string", multiple: true, default: [] },
   },
 }).values;
 if (!/^\/([\w.~-]+\/)*$/.test(base)) {
@@ -32,11 +31,7 @@ if (!/^\/([\w.~-]+\/)*$/.test(base)) {
 
 installOnDemand(generator);
 fs.rmSync(pagesDirectory, { recursive: true, force: true });
-// The API reference takes most of the time, so --api can limit it to two or more entry points.
-const entryPoints = api.map((name) =>
-  path.join(root, "packages/cli/src/exports", `${name}.ts`).replaceAll(path.sep, "/"),
-);
-run("node_modules/typedoc/bin/typedoc", ...entryPoints);
+run("node_modules/typedoc/bin/typedoc");
 writePages();
 run("node_modules/vitepress/bin/vitepress.js", "build");
 run("check-links.mjs", siteDirectory, base);
