@@ -111,6 +111,9 @@ test("lab profile reviews the topic defaults in server.properties as topic setti
     (await rig.line("lab profile server.properties")).out,
     /min.insync.replicas=2, default.replication.factor=2\n.* writes/,
   );
+
+  rig.files.set("SERVER.PROPERTIES", "num.partitions=3\n");
+  assert.match((await rig.line("lab profile SERVER.PROPERTIES")).out, /as broker properties/);
 });
 
 test("keys that no rule examines are listed, and are not an error", async () => {

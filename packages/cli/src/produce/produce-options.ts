@@ -50,7 +50,8 @@ export const produceDeclaration = {
       kind: "switch",
       doc:
         "Send the bytes between line feeds unchanged. " +
-        "By default a byte order mark and the CR of CRLF are removed, and input that is marked as UTF-16 is rejected.",
+        "By default a byte order mark, the CR of CRLF and blank lines at the end are removed, " +
+        "and input that is marked as UTF-16 is rejected.",
     },
     {
       name: "key-separator",

@@ -16,6 +16,7 @@ import { lines, rawLines } from "./lines.ts";
 import { schemasOf, type ProduceOptions } from "./produce-options.ts";
 import { recordOfLine } from "./record-of-line.ts";
 import { RecordSender, type SendFailure } from "./record-sender.ts";
+import { withoutTrailingBlankLines } from "./trailing-blank-lines.ts";
 import { untilStopped } from "./until-stopped.ts";
 
 /** Input lines arrive in bulk, so larger batches and a short linger improve throughput. */
@@ -146,7 +147,15 @@ function linesOf(options: ProduceOptions, services: Services, io: Io): AsyncIter
   if (options.inputFormat === "json") return jsonLines(input, services.stop, options.file);
 
   const chunks = untilStopped(input, services.stop);
-  return options.raw ? rawLines(chunks) : lines(chunks, options.file);
+  if (options.raw) return rawLines(chunks);
+
+  return withoutTrailingBlankLines(lines(chunks, options.file), (count) => {
+    // With a key separator or a schema, no blank line is a record.
+    if ((options.keySeparator ?? schemasOf(options).value) !== undefined) return;
+    io.err(
+      `Skipped ${count === 1 ? "1 blank line" : `${count} blank lines`} at the end of the input. With --raw, every line is a record.`,
+    );
+  });
 }
 
 function printReport(producer: Producer, topic: string, io: Io): void {

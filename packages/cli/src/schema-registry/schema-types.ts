@@ -48,8 +48,11 @@ async function readFiles(
 ): Promise<NamedSchema[]> {
   const { linkSchema } = await loadTypePrinter();
   const files: { path: string; type: SchemaType; schema: string }[] = [];
-  for (const path of paths)
-    files.push({ path, type: schemaTypeOf(path, options)!, schema: await readText(path) });
+  for (const path of paths) {
+    const schema = await readText(path);
+    if (schema.trim() === "") throw new Error(`${path} is empty.`);
+    files.push({ path, type: schemaTypeOf(path, options)!, schema });
+  }
 
   return files.map(({ path, type, schema }) => {
     const candidates = files

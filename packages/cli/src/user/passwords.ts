@@ -13,7 +13,7 @@ export function newPassword(random: Random): string {
   return Array.from({ length: LENGTH }, () => ALPHABET[random.integer(ALPHABET.length)]).join("");
 }
 
-/** Reads --password-file and strips the line ending. Returns undefined if the flag is omitted. */
+/** Reads --password-file and strips what follows the line. Returns undefined if the flag is omitted. */
 export async function readPassword(
   file: string | undefined,
   services: Services,
@@ -25,7 +25,13 @@ export async function readPassword(
     bytes = Buffer.concat([bytes, chunk]);
     if (bytes.length > FILE_BYTES_MAX) break;
   }
-  const password = decodeText(bytes, `--password-file ${file}`).replace(/\n$/, "");
-  if (/^.+$/.test(password) && bytes.length <= FILE_BYTES_MAX) return password;
-  throw new Error(`--password-file ${file}: expected one line, with the password.`);
+  const password = decodeText(bytes, `--password-file ${file}`).replace(/\n\s*$/, "");
+  if (!/^.+$/.test(password) || bytes.length > FILE_BYTES_MAX)
+    throw new Error(`--password-file ${file}: expected one line, with the password.`);
+
+  if (password !== password.trim())
+    io.err(
+      `--password-file ${file}: the line starts or ends with whitespace, which is part of the password.`,
+    );
+  return password;
 }

@@ -32,3 +32,15 @@ test("a supplied password is not echoed, and round-trips through the generated J
     password,
   });
 });
+
+test("blank lines after a password are ignored, and a space at its end is reported", async () => {
+  const rig = await CommandRig.start();
+  await rig.line("user create bob");
+  const read = async (text: string): Promise<unknown[]> => {
+    const { out, err } = await rig.line("user settings bob --password-file -", text);
+    return [(fromProperties(out).sasl as { password: string }).password, /whitespace/.test(err)];
+  };
+  assert.deepEqual(await read("secret\r\n\r\n  \r\n"), ["secret", false]);
+  assert.deepEqual(await read("secret \n"), ["secret ", true]);
+  assert.equal((await rig.line("user settings bob --password-file -", "a\nb\n")).code, 1);
+});

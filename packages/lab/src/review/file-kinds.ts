@@ -126,5 +126,5 @@ function likelyKind(name: string, keys: readonly string[]): FileKind {
   if (keys.some((key) => librdkafkaAliases.has(key)) && !hasSerializer) return "librdkafka";
   if (keys.includes("bootstrap.servers")) return "client";
   if (keys.includes("zookeeper.connect")) return keys.includes("group.id") ? "scala" : "zookeeper";
-  return /(^|[/\\])server\.properties$/.test(name) ? "broker" : "client";
+  return /(^|[/\\])server\.properties$/i.test(name) ? "broker" : "client";
 }

@@ -87,7 +87,11 @@ function typeOf(schema: Schema, resolve: Resolve, parentType?: Keywords["type"])
 function namedType(name: string, schema: Keywords, resolve: Resolve): string {
   if (name === "object") return propertiesType(schema, resolve);
   if (name === "array") return itemsType(schema, resolve);
-  if (name !== "integer") return /^(?:null|boolean|number|string)$/.test(name) ? name : "unknown";
+  if (/^(?:null|boolean|number|string)$/.test(name)) return name;
+  // Draft 3 has this type.
+  if (name === "any") return "unknown";
+  if (name !== "integer") throw new Error(`${JSON.stringify(name)} is not a JSON Schema type.`);
+
   const bounds = [
     schema.minimum ?? schema.exclusiveMinimum,
     schema.maximum ?? schema.exclusiveMaximum,

@@ -41,7 +41,13 @@ const cases: readonly (readonly [string, number, string, string?])[] = [
     "",
     'Replica election data is missing "partitions" field',
   ],
-  [`${PREFERRED} --path-to-json-file broken.json`, 1, "", "Replica election data is empty"],
+  [`${PREFERRED} --path-to-json-file empty.json`, 1, "", "Replica election data is empty"],
+  [
+    `${PREFERRED} --path-to-json-file broken.json`,
+    1,
+    "",
+    "Replica election data is empty, or is not valid JSON: Unexpected end of JSON input",
+  ],
   ["", 1, "", "Missing required option(s): election-type"],
   [PREFERRED, 1, "", ONE_WAY],
   [`${PREFERRED} --partition 0`, 1, "", ONE_WAY],
@@ -65,7 +71,8 @@ for (const [flags, code, out, err = ""] of cases) {
     const one = '{"topic":"orders","partition":1}';
     rig.files.set("twice.json", `{"partitions":[${one},${one}]}`);
     rig.files.set("other.json", "{}");
-    rig.files.set("broken.json", "{");
+    rig.files.set("broken.json", "[");
+    rig.files.set("empty.json", "");
     const line = `--bootstrap-server localhost:9092 ${flags}`.trim();
     assert.deepEqual(await rig.kafkaTool("kafka-leader-election", line), { code, out, err });
   });

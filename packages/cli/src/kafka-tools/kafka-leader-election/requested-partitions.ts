@@ -1,4 +1,5 @@
 import type { TopicPartition } from "@naru/client";
+import { messageOf } from "@naru/runtime";
 import type { Services } from "../../services.ts";
 import type { ToolOptions } from "./flags.ts";
 
@@ -22,9 +23,7 @@ async function readElectionFile(file: string, services: Services): Promise<strin
 }
 
 function parseElectionJson(text: string): TopicPartition[] {
-  const data = tryParseJson(text);
-  if (data === undefined) throw new Error("Replica election data is empty");
-  const { partitions } = data as { readonly partitions?: unknown };
+  const { partitions } = parseJson(text) as { readonly partitions?: unknown };
   if (!Array.isArray(partitions)) {
     throw new Error('Replica election data is missing "partitions" field');
   }
@@ -38,11 +37,13 @@ function parseElectionJson(text: string): TopicPartition[] {
   return topicPartitions;
 }
 
-function tryParseJson(text: string): unknown {
+/** Kafka's tool also calls invalid JSON empty, so the cause follows its message. */
+function parseJson(text: string): unknown {
   try {
-    return JSON.parse(text) ?? undefined;
-  } catch {
-    return undefined;
+    return JSON.parse(text) ?? {};
+  } catch (cause) {
+    const reason = text.trim() === "" ? "" : `, or is not valid JSON: ${messageOf(cause)}`;
+    throw new Error(`Replica election data is empty${reason}`, { cause });
   }
 }
 
