@@ -10,6 +10,7 @@ export interface ConnectOptions extends KafkaOptions {
 /** A command's injected dependencies, other than its standard streams. */
 export interface Services {
   readonly runtime: Runtime;
+  /** Creates a client that believes the first broker. Most commands need `connectCluster`. */
   connect(
     bootstrapServers: NonNullable<KafkaOptions["bootstrapServers"]>,
     options?: ConnectOptions,
@@ -36,6 +37,27 @@ interface ClusterFlags {
   readonly commandConfig: string | undefined;
 }
 
+/** Creates a client that cross-checks when it connects, because a broker may be stale. */
+export async function connectCluster(
+  services: Services,
+  ...target: Parameters<Services["connect"]>
+): Promise<Cluster> {
+  const cluster = await services.connect(...target);
+  cluster.crossCheckOnConnect();
+  return cluster;
+}
+
+/** Like `connectCluster`, but returns the public `Kafka` client. */
+export async function connectKafka(
+  services: Services,
+  ...target: Parameters<Services["kafka"]>
+): Promise<Kafka> {
+  const kafka = await services.kafka(...target);
+  const { clusterBehind } = await import("@naru/client/tools");
+  clusterBehind(kafka).crossCheckOnConnect();
+  return kafka;
+}
+
 /** Runs `use` with a cluster connection and the --command-config settings, then closes it. */
 export async function withCluster<T>(
   services: Services,
@@ -43,7 +65,7 @@ export async function withCluster<T>(
   use: (cluster: Cluster, settings: KafkaOptions) => Promise<T>,
 ): Promise<T> {
   const { settings, notes } = await readCommandConfig(options.commandConfig, services);
-  const cluster = await services.connect(serverOf(options, settings), settings);
+  const cluster = await connectCluster(services, serverOf(options, settings), settings);
   for (const note of notes) cluster.logger.warn(note);
   try {
     return await use(cluster, settings);
@@ -59,7 +81,7 @@ export async function withKafka<T>(
   use: (kafka: Kafka, settings: KafkaOptions) => Promise<T>,
 ): Promise<T> {
   const { settings, notes } = await readCommandConfig(options.commandConfig, services);
-  const kafka = await services.kafka(serverOf(options, settings), settings);
+  const kafka = await connectKafka(services, serverOf(options, settings), settings);
   for (const note of notes) kafka.logger.warn(note);
   try {
     return await use(kafka, settings);

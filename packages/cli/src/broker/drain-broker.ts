@@ -23,15 +23,14 @@ import {
 import { addressText, nameOf, nodeIdOf } from "../name-of.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { DrainOptions } from "./broker-options.ts";
-import { confirmedAdmin } from "../confirmed-admin.ts";
 import { unknownBrokerText } from "./remove-broker.ts";
 
 /** Runs `broker drain`. Returns 0 once the broker has no replicas. */
 export function drainBroker(options: DrainOptions, services: Services, io: Io): Promise<number> {
   const id = nodeIdOf(options.id);
   const { throttle } = options;
-  return withKafka(services, options, async (kafka) =>
-    drain({ admin: await confirmedAdmin(kafka), services, io, throttle }, id),
+  return withKafka(services, options, (kafka) =>
+    drain({ admin: kafka.admin(), services, io, throttle }, id),
   );
 }
 

@@ -11,7 +11,6 @@ import { formatBinaryBytes } from "../progress.ts";
 import { withKafka, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
 import type { ListOptions } from "./broker-options.ts";
-import { confirmedAdmin } from "../confirmed-admin.ts";
 import { voterHealth, voterWarnings, type VoterHealth } from "./voter-health.ts";
 
 /** Maximum wait for a DescribeQuorum that is still in flight when all other requests are done. */
@@ -52,8 +51,8 @@ export async function listBrokers(
   services: Services,
   io: Io,
 ): Promise<number> {
-  const { brokers, partitions, voters } = await withKafka(services, options, async (kafka) =>
-    readCluster(await confirmedAdmin(kafka), services.runtime.clock, io),
+  const { brokers, partitions, voters } = await withKafka(services, options, (kafka) =>
+    readCluster(kafka.admin(), services.runtime.clock, io),
   );
 
   const rows = brokers.map((broker): Row => {

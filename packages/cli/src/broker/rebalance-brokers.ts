@@ -20,7 +20,6 @@ import { withKafka, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
 import { unknownTopicText } from "../topic/unknown-topic.ts";
 import type { RebalanceOptions } from "./broker-options.ts";
-import { confirmedAdmin } from "../confirmed-admin.ts";
 
 const columns: readonly Column<Move>[] = [
   { title: "PARTITION", cell: nameOf },
@@ -35,8 +34,8 @@ export function rebalanceBrokers(
   io: Io,
 ): Promise<number> {
   const { throttle } = options;
-  return withKafka(services, options, async (kafka) =>
-    rebalance({ admin: await confirmedAdmin(kafka), services, io, throttle }, options),
+  return withKafka(services, options, (kafka) =>
+    rebalance({ admin: kafka.admin(), services, io, throttle }, options),
   );
 }
 

@@ -7,7 +7,6 @@ import { nodeIdOf } from "../name-of.ts";
 import { unregisterController } from "../quorum/unregister-controller.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { RemoveOptions } from "./broker-options.ts";
-import { confirmedAdmin } from "../confirmed-admin.ts";
 import { confirmedVoterHealth, isInSync, voterWarnings, type VoterHealth } from "./voter-health.ts";
 
 /** Errors of clusters that never describe their quorum to this user. */
@@ -32,7 +31,7 @@ export function removeBroker(options: RemoveOptions, services: Services, io: Io)
   const id = nodeIdOf(options.id);
 
   return withKafka(services, options, async (kafka) => {
-    const problem = await removeNode({ admin: await confirmedAdmin(kafka), services, io, id });
+    const problem = await removeNode({ admin: kafka.admin(), services, io, id });
     if (problem === undefined) return 0;
 
     io.err(problem);

@@ -7,7 +7,6 @@ import { nodeIdOf } from "../name-of.ts";
 import { partitionsText } from "../reassignment/moves.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { SafeToStopOptions } from "./broker-options.ts";
-import { confirmedAdmin } from "../confirmed-admin.ts";
 import { stopProblems, unreplicatedPartitions, type ClusterHealth } from "./stop-rules.ts";
 import { confirmedVoterHealth, type VoterHealth } from "./voter-health.ts";
 
@@ -67,7 +66,7 @@ function printProblems(io: Io, id: number, problems: readonly string[]): void {
 }
 
 async function readHealth(kafka: Kafka, clock: Clock, id: number): Promise<ClusterHealth> {
-  const admin = await confirmedAdmin(kafka);
+  const admin = kafka.admin();
   const voters = await readVoters(admin, clock);
   const layout = await readLayout(admin);
 

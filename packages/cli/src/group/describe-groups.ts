@@ -1,5 +1,4 @@
-import type { GroupDescription, ToolAdmin } from "@naru/client/tools";
-import { confirmedToolAdmin } from "../confirmed-admin.ts";
+import { ToolAdmin, type GroupDescription } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
@@ -32,7 +31,7 @@ export async function describeGroups(
   io: Io,
 ): Promise<number> {
   const results = await withCluster(services, options, async (cluster) => {
-    const admin = await confirmedToolAdmin(cluster);
+    const admin = new ToolAdmin(cluster);
     return Promise.all(options.names.map((name) => describe(admin, name)));
   });
   for (const problem of results.filter((each) => typeof each === "string")) io.err(problem);

@@ -1,5 +1,4 @@
-import type { GroupMember } from "@naru/client/tools";
-import { confirmedToolAdmin } from "../confirmed-admin.ts";
+import { ToolAdmin, type GroupMember } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
@@ -24,8 +23,8 @@ export async function groupMembers(
   services: Services,
   io: Io,
 ): Promise<number> {
-  const group = await withCluster(services, options, async (cluster) =>
-    findGroup(await confirmedToolAdmin(cluster), options.name),
+  const group = await withCluster(services, options, (cluster) =>
+    findGroup(new ToolAdmin(cluster), options.name),
   );
   if (group === undefined) {
     io.err(unknownGroupText(options.name));

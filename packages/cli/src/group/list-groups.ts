@@ -16,10 +16,9 @@ export async function listGroups(
   services: Services,
   io: Io,
 ): Promise<number> {
-  const all = await withCluster(services, options, async (cluster) => {
-    await cluster.confirmBrokers();
-    return new PublicAdmin(cluster).listGroups();
-  });
+  const all = await withCluster(services, options, (cluster) =>
+    new PublicAdmin(cluster).listGroups(),
+  );
   const groups = all.toSorted((a, b) => (a.groupId < b.groupId ? -1 : 1));
 
   if (options.json) {

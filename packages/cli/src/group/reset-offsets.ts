@@ -1,5 +1,5 @@
 import {
-  type ToolAdmin,
+  ToolAdmin,
   NothingToShiftError,
   planOffsetReset,
   type Cluster,
@@ -7,7 +7,6 @@ import {
   type ResetTarget,
   type TopicPartition,
 } from "@naru/client/tools";
-import { confirmedToolAdmin } from "../confirmed-admin.ts";
 import type { Io } from "../io.ts";
 import {
   resolveTopicArguments,
@@ -63,7 +62,7 @@ async function reset(
   { options, target }: ResetContext,
   io: Io,
 ): Promise<readonly NewOffset[] | string> {
-  const admin = await confirmedToolAdmin(cluster);
+  const admin = new ToolAdmin(cluster);
   const { name, topic: topics, dryRun } = options;
   const group = await findGroup(admin, name);
   if (group !== undefined && group.state !== "Empty") {

@@ -1,6 +1,5 @@
 import { clusterBehind, planOffsetReset } from "@naru/client/tools";
 import type { SchemaRegistryClient } from "@naru/schema-registry/tools";
-import { confirmedAdmin } from "../confirmed-admin.ts";
 import type { Io } from "../io.ts";
 import { connect } from "../schema-registry/schema-commands.ts";
 import { withKafka, type Services } from "../services.ts";
@@ -26,7 +25,7 @@ export async function resetApplication(
   const allSubjects = (await registry?.listSubjects()) ?? [];
 
   return withKafka(services, options, async (kafka) => {
-    const admin = await confirmedAdmin(kafka);
+    const admin = kafka.admin();
     const appState = await describeStoppedApplication(admin, application, {
       force: options.force,
       inputs: topology?.sources,

@@ -1,7 +1,6 @@
 import { ToolAdmin, type Outcome } from "@naru/client/tools";
 import { ProtocolError } from "@naru/protocol";
 import type { Io } from "../io.ts";
-import { confirmedAdmin } from "../confirmed-admin.ts";
 import { withCluster, withKafka, type Services } from "../services.ts";
 import { alterReplicationFactor } from "./alter-replication-factor.ts";
 import { parseKeyValues } from "./key-values.ts";
@@ -26,11 +25,8 @@ export async function alterTopic(
   const exitCode = altersInPlace(options) ? await alterInPlace(options, services, io) : 0;
   if (exitCode !== 0 || count === undefined) return exitCode;
   const name = options.all ? undefined : options.name;
-  return withKafka(services, options, async (kafka) =>
-    alterReplicationFactor(
-      { admin: await confirmedAdmin(kafka), services, io, throttle },
-      { name, count },
-    ),
+  return withKafka(services, options, (kafka) =>
+    alterReplicationFactor({ admin: kafka.admin(), services, io, throttle }, { name, count }),
   );
 }
 

@@ -1,6 +1,5 @@
-import type { ToolAdmin, TopicView } from "@naru/client/tools";
+import { ToolAdmin, type TopicView } from "@naru/client/tools";
 import { ZERO_UUID } from "@naru/protocol";
-import { confirmedToolAdmin } from "../confirmed-admin.ts";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
@@ -41,7 +40,7 @@ export async function describeTopics(
   io: Io,
 ): Promise<number> {
   const results = await withCluster(services, options, async (cluster) => {
-    const admin = await confirmedToolAdmin(cluster);
+    const admin = new ToolAdmin(cluster);
     const topics = await admin.describeTopics(options.names);
     return Promise.all(topics.map((topic) => describe(admin, topic)));
   });

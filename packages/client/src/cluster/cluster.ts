@@ -8,7 +8,7 @@ import {
   type Runtime,
   type TlsOptions,
 } from "@naru/runtime";
-import { ConnectionError, isConnectionError, ProtocolError } from "@naru/protocol";
+import { ConnectionError, isConnectionError, isProtocolError, ProtocolError } from "@naru/protocol";
 import { describeClusterCall } from "@naru/protocol/messages/describe-cluster";
 import { ErrorReporter } from "../error-reporter.ts";
 import { defaultRetryPolicy, withRetries, type RetryOptions, type RetryPolicy } from "../retry.ts";
@@ -125,6 +125,8 @@ export class Cluster {
    * Calls in progress on the shared lane. One may have chosen a connection that still appears idle.
    */
   #sharedCallCount = 0;
+  #needsFirstCheck = false;
+  #firstCheck: Promise<void> | undefined;
 
   constructor(options: ClusterOptions) {
     const { runtime, retry = defaultRetryPolicy } = options;
@@ -191,7 +193,34 @@ export class Cluster {
     return this.#onSharedLane(() => this.#requestAny(call, request));
   }
 
-  async #requestAny<RequestDraft, Response>(
+  #requestAny<RequestDraft, Response>(
+    call: ApiCall<RequestDraft, Response>,
+    request: RequestDraft,
+  ): Promise<Response> {
+    if (!this.#needsFirstCheck) return this.#tryAddresses(call, request);
+
+    this.#firstCheck ??= this.#runFirstCheck().finally(() => (this.#firstCheck = undefined));
+    return this.#firstCheck.then(() => this.#tryAddresses(call, request));
+  }
+
+  async #runFirstCheck(): Promise<void> {
+    const request = { topics: [], allowAutoTopicCreation: false };
+    const view = await this.#tryAddresses(metadataCall, request).then(clusterViewOf, (error) => {
+      // A controller has no Metadata API, but may support the caller's request.
+      if (!isProtocolError(error) || error.code !== "UNSUPPORTED_VERSION") throw error;
+    });
+
+    // A sole broker is not cached, because its advertised address may be unreachable.
+    if (view !== undefined && view.brokers.size > 1) {
+      this.metadata.merge(view);
+      await this.crossCheck.confirmLeaders([]);
+      for (const broker of this.metadata.brokers.values())
+        if (!this.#connections.isConnected(broker)) this.#slowAddresses.add(addressName(broker));
+    }
+    this.#needsFirstCheck = false;
+  }
+
+  async #tryAddresses<RequestDraft, Response>(
     call: ApiCall<RequestDraft, Response>,
     request: RequestDraft,
   ): Promise<Response> {
@@ -331,6 +360,14 @@ export class Cluster {
   /** Cross-checks the broker list. Retries if a new client cannot load its first metadata. */
   confirmBrokers(lookup: Lookup = {}): Promise<void> {
     return this.withRetries("metadata", () => this.crossCheck.confirmBrokers(lookup), lookup);
+  }
+
+  /**
+   * Makes the first request wait for a cross-check, for a client that may exit before a periodic
+   * one. If no broker responds, that request fails as it would without the check.
+   */
+  crossCheckOnConnect(): void {
+    this.#needsFirstCheck = this.#watch !== undefined;
   }
 
   /** Closes all connections. In-flight requests fail. */

@@ -2,7 +2,7 @@
 import type { Kafka } from "@naru/client";
 import type { Random } from "@naru/runtime";
 import type { Io } from "../../io.ts";
-import type { Services } from "../../services.ts";
+import { connectKafka, type Services } from "../../services.ts";
 import { clientSettings, type Properties } from "./client-properties.ts";
 import type { ParsedFlags } from "./parsed-flags.ts";
 import { usageError } from "./tool.ts";
@@ -20,7 +20,7 @@ export function clientOf(
   const settings = clientSettings(properties, side, io);
   if (settings.bootstrapServers === undefined)
     throw new Error("bootstrap.servers is not set, expected it or --bootstrap-server.");
-  return services.kafka(settings.bootstrapServers, settings);
+  return connectKafka(services, settings.bootstrapServers, settings);
 }
 
 export function requireFlags<Name extends string>(

@@ -3,7 +3,7 @@ import { chooseVersion, type BrokerVersions } from "@naru/connection";
 import { apis, type ApiDefinition } from "@naru/protocol";
 import { messageOf } from "@naru/runtime";
 import { printText, type Io } from "../../io.ts";
-import type { Services } from "../../services.ts";
+import { connectCluster, type Services } from "../../services.ts";
 import { reportFailures, runTool, readClientSettings, usageError } from "../framework/tool.ts";
 import { flags } from "./flags.ts";
 
@@ -25,7 +25,7 @@ export function kafkaBrokerApiVersions(
           throw usageError('Missing required argument "[bootstrap-server]"');
         const settings = await readClientSettings(options.text("command-config"), { services, io });
 
-        const cluster = await services.connect(servers, settings);
+        const cluster = await connectCluster(services, servers, settings);
         await printBrokers(cluster, io).finally(() => cluster.close());
         return 0;
       }),

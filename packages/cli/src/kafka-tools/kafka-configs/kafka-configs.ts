@@ -4,7 +4,7 @@ import type { Io } from "../../io.ts";
 import { UsageError } from "../framework/parsed-flags.ts";
 import { javaExecutionException } from "../framework/java-exception.ts";
 import { toolErrorText, runTool, readClientSettings } from "../framework/tool.ts";
-import type { Services } from "../../services.ts";
+import { connectCluster, type Services } from "../../services.ts";
 import { alter } from "./alter.ts";
 import { withApiName } from "./unsupported-api.ts";
 import { changedConfigs } from "./changed-configs.ts";
@@ -71,10 +71,14 @@ async function runAction(
   const changes = action === "alter" ? await changedConfigs(options, services) : undefined;
   const controllers = options.text("bootstrap-controller");
 
-  const cluster = await services.connect(
-    controllers ?? options.text("bootstrap-server") ?? "",
-    controllers === undefined ? settings : { ...settings, endpoints: "controllers" },
-  );
+  const servers = controllers ?? options.text("bootstrap-server") ?? "";
+  const endpoints = controllers === undefined ? "brokers" : "controllers";
+  // A cross-check would hide a stale broker, whose settings an operator may need.
+  const namesBroker =
+    (types[0] === "brokers" || types[0] === "broker-loggers") && Boolean(names[0]);
+  const cluster = await (namesBroker
+    ? services.connect(servers, { ...settings, endpoints })
+    : connectCluster(services, servers, { ...settings, endpoints }));
   try {
     await withApiName("Metadata", cluster.refresh([]));
     if (changes !== undefined)

@@ -1,7 +1,7 @@
 import { Consumer, type Cluster, type KafkaOptions } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import { signalExitCode, reportFailures, runTool } from "../framework/tool.ts";
-import type { Services } from "../../services.ts";
+import { connectCluster, type Services } from "../../services.ts";
 import { checkFlags, consumerProperties, settingsOfConsumer, startOffset } from "./check-flags.ts";
 import { ConsumeLoop } from "./consume-loop.ts";
 import { flags, type ToolOptions } from "./flags.ts";
@@ -44,7 +44,7 @@ async function run(options: ToolOptions, services: Services, io: Io): Promise<nu
   const maxMessages = options.integer("max-messages") ?? -1;
 
   const server = options.text("bootstrap-server") ?? "";
-  const cluster = await services.connect(server, settings);
+  const cluster = await connectCluster(services, server, settings);
   const isClassic = settings.consumer?.groupProtocol !== "consumer";
   if (isClassic && !options.has("partition")) io.err(CONSUMER_PROTOCOL_NOTE);
 

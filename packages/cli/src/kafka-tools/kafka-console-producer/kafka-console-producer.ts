@@ -3,7 +3,7 @@ import type { Io } from "../../io.ts";
 import { clientSettings } from "../framework/client-properties.ts";
 import { clientConfigFile, signalExitCode, reportFailures, runTool } from "../framework/tool.ts";
 import { untilStopped } from "../../produce/until-stopped.ts";
-import type { Services } from "../../services.ts";
+import { connectCluster, type Services } from "../../services.ts";
 import { checkFlags, propertiesOf } from "./check-flags.ts";
 import { RecordSender } from "./record-sender.ts";
 import { flags, type ToolOptions } from "./flags.ts";
@@ -78,7 +78,7 @@ async function sendRecords(
   { options, settings, services, io }: ToolContext,
 ): Promise<void> {
   const server = options.text("bootstrap-server") ?? "";
-  const cluster = await services.connect(server, settings);
+  const cluster = await connectCluster(services, server, settings);
 
   try {
     const producer = new Producer(cluster, settings.producer ?? {});

@@ -1,7 +1,7 @@
 import type { ShareConsumerOptions } from "@naru/client";
 import { LinkedAbortController } from "@naru/runtime";
 import type { Io } from "../../io.ts";
-import type { Services } from "../../services.ts";
+import { connectKafka, type Services } from "../../services.ts";
 import { clientSettings } from "../framework/client-properties.ts";
 import type { ParsedFlags } from "../framework/parsed-flags.ts";
 import { signalExitCode, reportFailures, runTool, usageError } from "../framework/tool.ts";
@@ -42,7 +42,7 @@ async function run(options: ToolOptions, services: Services, io: Io): Promise<nu
   properties.delete("share.acquire.mode");
   const settings = clientSettings(properties, "consumer", io);
 
-  const kafka = await services.kafka(server, settings);
+  const kafka = await connectKafka(services, server, settings);
 
   try {
     const consumer = kafka.shareConsumer({

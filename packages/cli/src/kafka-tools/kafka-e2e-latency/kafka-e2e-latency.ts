@@ -10,7 +10,7 @@ import {
   readClientSettings,
   usageError,
 } from "../framework/tool.ts";
-import type { Services } from "../../services.ts";
+import { connectKafka, type Services } from "../../services.ts";
 import { flags, type ToolOptions } from "./flags.ts";
 
 const description =
@@ -84,7 +84,7 @@ async function measure(options: ToolOptions, services: Services, io: Io): Promis
   const { clock, random } = services.runtime;
   const settings = await readClientSettings(options.text("command-config"), { services, io });
 
-  await using kafka = await services.kafka(options.text("bootstrap-server")!, settings);
+  await using kafka = await connectKafka(services, options.text("bootstrap-server")!, settings);
   const consumer = await consumerAtEnd(kafka, options.text("topic")!, io);
   const producer = kafka.producer({
     acks: options.text("producer-acks") === "1" ? 1 : "all",

@@ -1,7 +1,7 @@
 import { ToolAdmin, type Cluster, type OffsetSpec } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import { toolErrorText, runTool, readClientSettings, usageError } from "../framework/tool.ts";
-import type { Services } from "../../services.ts";
+import { connectCluster, type Services } from "../../services.ts";
 import { flags, type ToolOptions } from "./flags.ts";
 import { partitionFilter, type PartitionFilter } from "./partition-filter.ts";
 
@@ -27,7 +27,11 @@ async function run(options: ToolOptions, services: Services, io: Io): Promise<nu
     const spec = offsetSpec(options.text("time") ?? "latest");
     const isSelected = partitionFilter(options);
 
-    const cluster = await services.connect(options.text("bootstrap-server") ?? "", settings);
+    const cluster = await connectCluster(
+      services,
+      options.text("bootstrap-server") ?? "",
+      settings,
+    );
     try {
       for (const line of await fetchOffsetLines(cluster, { options, spec, isSelected }))
         io.out(line);

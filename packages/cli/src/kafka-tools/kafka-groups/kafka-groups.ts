@@ -3,7 +3,7 @@ import type { Io } from "../../io.ts";
 import { capitalize } from "../kafka-consumer-groups/list.ts";
 import { formatColumns } from "../framework/columns.ts";
 import { toolErrorText, runTool, readClientSettings, usageError } from "../framework/tool.ts";
-import type { Services } from "../../services.ts";
+import { connectCluster, type Services } from "../../services.ts";
 import { flags, groupTypeFlags, type ToolOptions } from "./flags.ts";
 
 const tool = { flags, description: "This tool helps to list groups of all types." };
@@ -23,7 +23,11 @@ async function run(options: ToolOptions, services: Services, io: Io): Promise<nu
   const settings = await readClientSettings(options.text("command-config"), { services, io });
 
   try {
-    const cluster = await services.connect(options.text("bootstrap-server") ?? "", settings);
+    const cluster = await connectCluster(
+      services,
+      options.text("bootstrap-server") ?? "",
+      settings,
+    );
     try {
       const groups = await new PublicAdmin(cluster).listGroups();
       for (const line of tableLines(groups.filter(isSelected))) io.out(line);

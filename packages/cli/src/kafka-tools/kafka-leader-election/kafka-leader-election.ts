@@ -3,7 +3,7 @@ import type { ErrorName } from "@naru/protocol";
 import type { Io } from "../../io.ts";
 import { javaException } from "../framework/java-exception.ts";
 import { reportFailures, runTool, readClientSettings } from "../framework/tool.ts";
-import type { Services } from "../../services.ts";
+import { connectCluster, type Services } from "../../services.ts";
 import { requestedPartitions } from "./requested-partitions.ts";
 import { flags, type ToolOptions } from "./flags.ts";
 
@@ -41,7 +41,7 @@ async function run(
 
   const file = options.text("command-config") ?? options.text("admin.config");
   const settings = await readClientSettings(file, context);
-  const cluster = await services.connect(options.text("bootstrap-server") ?? "", settings);
+  const cluster = await connectCluster(services, options.text("bootstrap-server") ?? "", settings);
 
   try {
     return await elect(cluster, { type, partitions }, io);

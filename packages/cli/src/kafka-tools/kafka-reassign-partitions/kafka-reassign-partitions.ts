@@ -1,7 +1,7 @@
 import { PublicAdmin } from "@naru/client/tools";
 import { printText, type Io } from "../../io.ts";
 import { toolErrorText, runTool, readClientSettings } from "../framework/tool.ts";
-import type { Services } from "../../services.ts";
+import { connectCluster, type Services } from "../../services.ts";
 import { cancel, execute } from "./execute.ts";
 import { actionOf, flags } from "./flags.ts";
 import { generate } from "./generate.ts";
@@ -25,7 +25,7 @@ export function kafkaReassignPartitions(
       const settings = await readClientSettings(options.text("command-config"), { services, io });
       const endpoints = options.has("bootstrap-controller") ? "controllers" : "brokers";
       const servers = options.text("bootstrap-controller") ?? options.text("bootstrap-server")!;
-      const cluster = await services.connect(servers, { ...settings, endpoints });
+      const cluster = await connectCluster(services, servers, { ...settings, endpoints });
 
       try {
         await action({ admin: new PublicAdmin(cluster), options, services, io });

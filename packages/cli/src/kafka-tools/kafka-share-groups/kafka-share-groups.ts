@@ -1,6 +1,6 @@
 import { ToolAdmin, ItemError, planOffsetReset, type Cluster } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
-import type { Services } from "../../services.ts";
+import { connectCluster, type Services } from "../../services.ts";
 import { UsageError } from "../framework/parsed-flags.ts";
 import { javaException } from "../framework/java-exception.ts";
 import { toolErrorText, runTool, readClientSettings } from "../framework/tool.ts";
@@ -46,7 +46,7 @@ export function kafkaShareGroups(
 async function run(options: ToolOptions, services: Services, io: Io): Promise<void> {
   const action = checkFlags(options);
   const timeoutMs = options.integer("timeout");
-  const cluster = await services.connect(options.text("bootstrap-server")!, {
+  const cluster = await connectCluster(services, options.text("bootstrap-server")!, {
     ...(await readClientSettings(options.text("command-config"), { services, io })),
     ...(timeoutMs !== undefined && { requestTimeoutMs: timeoutMs }),
   });

@@ -6,7 +6,6 @@ import {
   type NewOffset,
   type ResetTarget,
 } from "@naru/client/tools";
-import { confirmedAdmin } from "../../confirmed-admin.ts";
 import type { Io } from "../../io.ts";
 import { parseOffsets } from "../kafka-consumer-groups/offsets-csv.ts";
 import { targetOf } from "../kafka-consumer-groups/reset-target.ts";
@@ -51,11 +50,11 @@ export function kafkaStreamsApplicationReset(
 
       const errorIo = { err: (line: string) => io.err(`ERROR: ${line}`) };
       return reportFailures(errorIo, () =>
-        withKafka(services, connectionOptionsOf(options), async (kafka) =>
+        withKafka(services, connectionOptionsOf(options), (kafka) =>
           reset({
             options,
             groupId,
-            admin: await confirmedAdmin(kafka),
+            admin: kafka.admin(),
             cluster: clusterBehind(kafka),
             services,
             io,

@@ -1,7 +1,7 @@
 import { ToolAdmin, type Cluster } from "@naru/client/tools";
 import { printText, type Io } from "../../io.ts";
 import { toolErrorText, runTool, readClientSettings } from "../framework/tool.ts";
-import type { Services } from "../../services.ts";
+import { connectCluster, type Services } from "../../services.ts";
 import { alter } from "./alter.ts";
 import { checkFlags } from "./check-flags.ts";
 import { create } from "./create.ts";
@@ -28,7 +28,11 @@ async function run(options: TopicToolOptions, services: Services, io: Io): Promi
   const action = checkFlags(options, io);
   const settings = await readClientSettings(options.text("command-config"), { services, io });
   try {
-    const cluster = await services.connect(options.text("bootstrap-server") ?? "", settings);
+    const cluster = await connectCluster(
+      services,
+      options.text("bootstrap-server") ?? "",
+      settings,
+    );
     await runAction(action, { options, cluster, io });
     return 0;
   } catch (error) {

@@ -2,7 +2,7 @@ import { PublicAdmin, type Cluster } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import { UsageError } from "../framework/parsed-flags.ts";
 import { toolErrorText, KAFKA_VERSION, readClientSettings } from "../framework/tool.ts";
-import type { Services } from "../../services.ts";
+import { connectCluster, type Services } from "../../services.ts";
 import { abort } from "./abort.ts";
 import { describe, describeProducers } from "./describe.ts";
 import { findHanging } from "./find-hanging.ts";
@@ -51,7 +51,11 @@ async function run(
 ): Promise<number> {
   try {
     const settings = await readClientSettings(options.text("command-config"), { services, io });
-    const cluster = await services.connect(options.text("bootstrap-server") ?? "", settings);
+    const cluster = await connectCluster(
+      services,
+      options.text("bootstrap-server") ?? "",
+      settings,
+    );
 
     try {
       await runSubcommand(name, cluster, { options, io, nowMs: services.runtime.clock.nowMs() });
