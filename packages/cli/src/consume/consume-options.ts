@@ -5,7 +5,7 @@ export const consumeDeclaration = {
   summary: "Consume records from a topic.",
   details:
     "Prints each value unchanged on its own line until interrupted or until an exit " +
-    "condition is met. The --command-config file can contain any consumer property except " +
+    "condition is met. An interruption exits with code 1 if --exit-at-end or --max-messages is set. The --command-config file can contain any consumer property except " +
     "group.id, such as group.protocol=consumer. Command-line options take precedence.",
   arguments: [{ name: "topic", doc: "Topic name." }],
   options: [
@@ -36,7 +36,7 @@ export const consumeDeclaration = {
     {
       name: "exit-at-end",
       kind: "switch",
-      doc: "Exit after reaching the end offsets that were current at startup.",
+      doc: "Exit after reaching the end offsets that were current at startup. Fails if an open transaction still hides committed records after 5 seconds.",
     },
     {
       name: "timeout",
@@ -49,7 +49,7 @@ export const consumeDeclaration = {
       kind: "text",
       value: "LEVEL",
       choices: ["read_uncommitted", "read_committed"],
-      doc: "Isolation level. read_committed skips aborted records. Default: read_uncommitted.",
+      doc: "Isolation level. read_uncommitted includes the records of open and aborted transactions. Default: read_committed.",
     },
     {
       name: "format",

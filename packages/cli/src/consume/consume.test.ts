@@ -79,12 +79,23 @@ test("consume exits with code 0 on a stop signal", async () => {
   assert.deepEqual(result, { code: 0, out: "a0\na1\na2\n", err: "" });
 });
 
-test("a signal that ends --exit-at-end is reported, and the exit code stays 0", async () => {
-  const rig = await filled();
-  rig.stop.abort();
+for (const limit of ["--exit-at-end", "--max-messages 9"]) {
+  test(`consume fails if a signal arrives before ${limit} is reached`, async () => {
+    const rig = await filled();
+    rig.stop.abort();
 
-  const result = await rig.line("consume t --from-beginning --exit-at-end");
+    const result = await rig.line(`consume t --from-beginning ${limit}`);
 
-  const err = "The command was interrupted during --exit-at-end. The output may be incomplete.";
-  assert.deepEqual(result, { code: 0, out: "", err });
-});
+    const err = "The command was interrupted. The output is incomplete.";
+    assert.deepEqual(result, { code: 1, out: "", err });
+  });
+
+  test(`a closed pipe ends consume ${limit} with code 0`, async () => {
+    const rig = await filled();
+    rig.outputEnd.abort();
+
+    const { code, err } = await rig.line(`consume t --from-beginning ${limit}`);
+
+    assert.deepEqual([code, err], [0, ""]);
+  });
+}

@@ -1,6 +1,5 @@
-import { ToolAdmin, Consumer, type Cluster, type KafkaOptions } from "@naru/client/tools";
+import { Consumer, type Cluster, type KafkaOptions } from "@naru/client/tools";
 import type { Io } from "../io.ts";
-import { unknownTopicText } from "../topic/unknown-topic.ts";
 import type { ConsumeOptions } from "./consume-options.ts";
 import { resolveStartOffsets } from "./starting-points.ts";
 
@@ -11,20 +10,23 @@ type ConsumerSettings = NonNullable<KafkaOptions["consumer"]>;
 
 interface ConsumeContext {
   readonly options: ConsumeOptions;
-  /** The consumer settings from the --command-config file. */
-  readonly fileSettings: ConsumerSettings | undefined;
+  readonly partitions: readonly number[];
+  /** The isolation level, and the consumer settings from the --command-config file. */
+  readonly settings: ConsumerSettings;
   readonly io: Io;
 }
 
 /** Creates the consumer that the options describe, or returns an error message. */
-export function consumerFor(cluster: Cluster, context: ConsumeContext): Promise<Consumer | string> {
-  const { options, fileSettings } = context;
+export async function consumerFor(
+  cluster: Cluster,
+  context: ConsumeContext,
+): Promise<Consumer | string> {
+  const { options, settings: given } = context;
   const settings: ConsumerSettings = {
-    ...fileSettings,
+    ...given,
     groupId: options.group,
-    isolationLevel: options.isolation ?? fileSettings?.isolationLevel ?? "read_uncommitted",
-    autoOffsetReset: fileSettings?.autoOffsetReset ?? "latest",
-    maxPollRecords: fileSettings?.maxPollRecords ?? BATCH_RECORDS_MAX,
+    autoOffsetReset: given.autoOffsetReset ?? "latest",
+    maxPollRecords: given.maxPollRecords ?? BATCH_RECORDS_MAX,
   };
   return options.group === undefined
     ? standaloneConsumer(cluster, settings, context)
@@ -35,9 +37,12 @@ export function consumerFor(cluster: Cluster, context: ConsumeContext): Promise<
 async function standaloneConsumer(
   cluster: Cluster,
   settings: ConsumerSettings,
-  { options, io }: ConsumeContext,
+  { options, partitions, io }: ConsumeContext,
 ): Promise<Consumer | string> {
-  const plan = await resolveStartOffsets(cluster, options, settings.isolationLevel);
+  const plan = await resolveStartOffsets(cluster, options, {
+    partitions,
+    isCommitted: settings.isolationLevel === "read_committed",
+  });
   if (typeof plan === "string") return plan;
   for (const note of plan.notes) io.err(note);
   const consumer = new Consumer(cluster, settings);
@@ -47,20 +52,15 @@ async function standaloneConsumer(
 }
 
 /** Creates a consumer that joins the group and resumes from its committed offsets. */
-async function groupConsumer(
+function groupConsumer(
   cluster: Cluster,
   settings: ConsumerSettings,
-  { topic, partition, fromBeginning, offset }: ConsumeOptions,
-): Promise<Consumer | string> {
-  if (partition.length > 0)
-    return "--partition cannot be used with --group, because the group assigns partitions.";
+  { topic, fromBeginning, offset }: ConsumeOptions,
+): Consumer | string {
   const startPosition = fromBeginning ? "earliest" : offset;
   if (startPosition !== undefined && startPosition !== "earliest" && startPosition !== "latest") {
     return `--offset: found '${startPosition}', expected earliest or latest with --group.`;
   }
-  const [view] = await new ToolAdmin(cluster).describeTopics([topic]);
-  if (view === undefined || view.error === "UNKNOWN_TOPIC_OR_PARTITION")
-    return unknownTopicText(topic);
   const autoOffsetReset = startPosition ?? settings.autoOffsetReset;
   return new Consumer(cluster, { ...settings, autoOffsetReset, topics: [topic] });
 }

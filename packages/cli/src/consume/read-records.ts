@@ -16,20 +16,23 @@ export interface StopConditions {
   readonly signals: readonly AbortSignal[];
 }
 
+/** The stop condition that was reached. */
+type StopReason = "count" | "end" | "idle" | "signal";
+
 /** Handles a batch of records, and returns the number that it processed. */
 type RecordHandler = (records: readonly ConsumerRecord[]) => Promise<number>;
 
 /**
- * Passes records to `handleRecords` until a stop condition is reached. Returns true after an idle
- * timeout. A group's offsets are committed only up to the last processed record.
+ * Passes records to `handleRecords` until a stop condition is reached. A group's offsets are
+ * committed only up to the last processed record.
  */
 export async function readRecords(
   consumer: Consumer,
   { clock, countMax, idleMs, firstIdleMs = idleMs, until, signals }: StopConditions,
   handleRecords: RecordHandler,
-): Promise<boolean> {
+): Promise<StopReason> {
   let remainingCount = countMax;
-  if (remainingCount <= 0) return false;
+  if (remainingCount <= 0) return "count";
 
   const idle = new AbortController();
   const stop = new LinkedAbortController(idle.signal, ...signals);
@@ -57,5 +60,7 @@ export async function readRecords(
     timer?.cancel();
   }
 
-  return idle.signal.aborted;
+  if (remainingCount === 0) return "count";
+  if (signals.some(({ aborted }) => aborted)) return "signal";
+  return idle.signal.aborted ? "idle" : "end";
 }

@@ -4,8 +4,6 @@ import type { ConsumeOptions } from "./consume-options.ts";
 import { tailOffset } from "./tail-offset.ts";
 import { unknownTopicText } from "../topic/unknown-topic.ts";
 
-type IsolationLevel = "read_uncommitted" | "read_committed";
-
 interface StartingPoint extends TopicPartition {
   readonly offset: number;
 }
@@ -17,24 +15,34 @@ export interface StartPlan {
   readonly notes: readonly string[];
 }
 
-/** Resolves the options to partitions and start offsets, or returns an error message. */
+/** Returns the partitions to consume, or an error message. */
+export async function selectedPartitions(
+  cluster: Cluster,
+  { topic, partition, group }: ConsumeOptions,
+): Promise<number[] | string> {
+  if (group !== undefined && partition.length > 0)
+    return "--partition cannot be used with --group, because the group assigns partitions.";
+
+  const [view] = await new ToolAdmin(cluster).describeTopics([topic]);
+  if (view === undefined || view.error === "UNKNOWN_TOPIC_OR_PARTITION")
+    return unknownTopicText(topic);
+  return partitionsOf(partition, view);
+}
+
+/** Resolves the options to start offsets, or returns an error message. */
 export async function resolveStartOffsets(
   cluster: Cluster,
   options: ConsumeOptions,
-  isolationLevel: IsolationLevel = "read_uncommitted",
+  {
+    partitions,
+    isCommitted,
+  }: { readonly partitions: readonly number[]; readonly isCommitted: boolean },
 ): Promise<StartPlan | string> {
   const admin = new ToolAdmin(cluster);
-  const [view] = await admin.describeTopics([options.topic]);
-  if (view === undefined || view.error === "UNKNOWN_TOPIC_OR_PARTITION") {
-    return unknownTopicText(options.topic);
-  }
-
-  const partitions = partitionsOf(options.partition, view);
-  if (typeof partitions === "string") return partitions;
-
-  const offsetOf = await parseOffsetOption(cluster, options, isolationLevel);
+  const offsetOf = await parseOffsetOption(cluster, options, { isCommitted });
   if (typeof offsetOf === "string") return offsetOf;
 
+  const isolationLevel = isCommitted ? "read_committed" : "read_uncommitted";
   const [earliest, latest] = await Promise.all([
     admin.listOffsets(options.topic, "earliest"),
     // With read_committed, the end is the last stable offset, since later records are not readable.
@@ -49,10 +57,14 @@ export async function resolveStartOffsets(
   for (const { partition, bounds, offset } of await Promise.all(resolving)) {
     const name = `${options.topic}-${partition}`;
     if (offset > bounds.end) {
-      return (
-        `--offset: found ${offset}, expected at most ${bounds.end}, the end offset of ` +
-        `${name}. Use --partition to select other partitions.`
-      );
+      // An offset after an open transaction is valid.
+      const end = (await admin.listOffsets(options.topic, "latest")).get(partition) ?? 0;
+      if (offset > end) {
+        return (
+          `--offset: found ${offset}, expected at most ${end}, the end offset of ` +
+          `${name}. Use --partition to select other partitions.`
+        );
+      }
     }
 
     if (offset < bounds.start) {
@@ -88,13 +100,12 @@ type OffsetOf = (partition: number, bounds: Bounds) => number | Promise<number>;
 async function parseOffsetOption(
   cluster: Cluster,
   { offset = "latest", fromBeginning, topic }: ConsumeOptions,
-  isolationLevel: IsolationLevel,
+  { isCommitted }: { readonly isCommitted: boolean },
 ): Promise<OffsetOf | string> {
   if (fromBeginning || offset === "earliest") return (_, { start }) => start;
   if (offset === "latest") return (_, { end }) => end;
   if (/^\d+$/.test(offset)) return () => Number(offset);
   if (/^-\d+$/.test(offset)) {
-    const isCommitted = isolationLevel === "read_committed";
     return (partition, bounds) =>
       tailOffset(cluster, { topic, partition, ...bounds, isCommitted }, -Number(offset));
   }

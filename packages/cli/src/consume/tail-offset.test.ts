@@ -28,8 +28,8 @@ test("--offset -N counts only the records that the isolation level returns", asy
     }
   });
 
-  await assertTails(rig, "abc", " --isolation read_committed");
-  await assertTails(rig, "abcxyo");
+  await assertTails(rig, "abc");
+  await assertTails(rig, "abcxyo", " --isolation read_uncommitted");
 });
 
 test("--offset -N does not count the offsets that compaction has removed", async () => {
