@@ -29,7 +29,11 @@ export function cliPage(): string {
     "",
     "Generated from the source by `npm run gen`. In a checkout, run the command as `bin/naru`.",
     "",
-    "Commands exit with code 0 on success. On failure they print an error to standard error and exit with code 1.",
+    "Commands exit with code 0 if they have done the requested work. Otherwise they print an error to standard error and exit",
+    "with code 1. A command that a signal interrupts may exit with 130 or 143 instead. `naru consume` exits with 0 after",
+    "`--timeout`, after Ctrl-C on an endless read, and when the reader closes its output, as `| head` does.",
+    "The `kafka-*.sh` tools exit with 1 after [some failures for which Kafka's exit with 0](../guides/command-line.md#exit-codes).",
+    "",
     "Results go to standard output, as JSON if you pass `--json`. Progress and totals go to standard error,",
     "and only if it is a terminal.",
     "",
@@ -157,7 +161,7 @@ const kafkaToolPages: readonly KafkaToolPage[] = [
     name: "kafka-console-consumer",
     text: [
       "Records go to standard output. Errors and `Processed a total of N messages` go to standard error.",
-      "As in Kafka, the exit code is 0 after a timeout, a broker error or `--max-messages`, and 1 if the formatter",
+      "The exit code is 0 after `--timeout-ms` or `--max-messages`, and 1 after a broker error or if the formatter",
       "cannot read a record. The tool joins groups with the classic protocol, and rejects `group.protocol=consumer`",
       "and other unsupported properties. Select Kafka's built-in formatters and deserializers by class name.",
       "`--include` accepts the regular expression syntax common to Java and JavaScript.",
@@ -172,8 +176,8 @@ const kafkaToolPages: readonly KafkaToolPage[] = [
   {
     name: "kafka-console-producer",
     text: [
-      "Failed records are reported on standard error, and the exit code is still 0. The exit code is 1 if a record fails",
-      "with `--sync`, or if a line does not match the reader properties. The producer is not idempotent, so a lost",
+      "Failed records are reported on standard error, and stop the tool only with `--sync`. The exit code is 1 if a record",
+      "fails, or if a line does not match the reader properties. The producer is not idempotent, so a lost",
       "response can cause a duplicate record.",
     ],
     flags: consoleProducerFlags,
@@ -185,8 +189,8 @@ const kafkaToolPages: readonly KafkaToolPage[] = [
   {
     name: "kafka-consumer-groups",
     text: [
-      "As in Kafka, failures go to standard output after `Error:`, and the exit code is still 0.",
-      "Usage errors go to standard error, with exit code 1.",
+      "As in Kafka, failures go to standard output after `Error:`, and usage errors to standard error.",
+      "Both exit with code 1.",
     ],
     flags: consumerGroupsFlags,
     examples: [
@@ -206,7 +210,7 @@ const kafkaToolPages: readonly KafkaToolPage[] = [
   },
   {
     name: "kafka-share-groups",
-    text: ["As in Kafka, a failed request is reported on standard output, with exit code 0."],
+    text: ["Failures go to standard output, with exit code 1."],
     flags: shareGroupsFlags,
     examples: [
       "--describe --group workers",
@@ -231,7 +235,8 @@ const kafkaToolPages: readonly KafkaToolPage[] = [
   {
     name: "kafka-producer-perf-test",
     text: [
-      "Failed records are reported on standard error and are not counted. As in Kafka, latency is measured from the",
+      "Failed records are reported on standard error, are not counted, and cause exit code 1.",
+      "As in Kafka, latency is measured from the",
       "send call, which hides stalls. Use `naru lab` to measure them. `--print-metrics` prints the subset of Java",
       "client metrics that Naru's client records.",
     ],
@@ -242,7 +247,7 @@ const kafkaToolPages: readonly KafkaToolPage[] = [
   },
   {
     name: "kafka-consumer-perf-test",
-    text: ["A timeout prints a warning to standard output, and the exit code is 0."],
+    text: ["A timeout prints a warning to standard output, and the exit code is 1."],
     flags: consumerPerfTestFlags,
     examples: ["--topic load --num-records 100000"],
   },
@@ -277,6 +282,7 @@ const kafkaToolPages: readonly KafkaToolPage[] = [
     name: "kafka-broker-api-versions",
     text: [
       "Exits with 1 at once if no bootstrap server responds. An unreachable broker is listed with its error.",
+      "The exit code is then 0, so that a health check does not depend on other brokers.",
     ],
     flags: apiVersionsFlags,
     examples: ["--command-config client.properties"],

@@ -6,6 +6,7 @@ import { repository } from "@naru/harness/brokers/naru";
 import type { RunningBroker } from "@naru/harness/brokers/target";
 import type { ProcessResult } from "@naru/harness/processes";
 import { BothTools } from "../parity/both-tools.ts";
+import { expectedCode } from "../parity/expected-code.ts";
 import { maskVariableText } from "./normalize-output.ts";
 
 /** The standard input of a command, and how its output is compared. */
@@ -68,12 +69,17 @@ export class OutputComparison implements Disposable {
       this.#kafka.runNaru(tool, naruArgs, input),
       this.#naru.runNaru(tool, naruArgs, input),
     ]);
+    const code = expectedCode(tool, fromKafka);
     assert.deepEqual(
       normalizeResult(againstKafka, options),
-      fromKafka,
+      { ...fromKafka, code },
       `our ${tool} against Kafka`,
     );
-    assert.deepEqual(normalizeResult(againstNaru, options), fromNaru, `our ${tool} against Naru`);
+    assert.deepEqual(
+      normalizeResult(againstNaru, options),
+      { ...fromNaru, code },
+      `our ${tool} against Naru`,
+    );
   }
 
   [Symbol.dispose](): void {

@@ -4,13 +4,14 @@ import { KafkaTools, type ToolName } from "@naru/harness/apache-kafka/tools";
 import { repository } from "@naru/harness/brokers/naru";
 import type { RunningBroker } from "@naru/harness/brokers/target";
 import { type ProcessResult, run } from "@naru/harness/processes";
+import { expectedCode } from "./expected-code.ts";
 
 const LIMIT_MS = 30_000;
 
 /** The standard input of a command, and how its result is compared. */
 export interface CommandCase {
   readonly input?: string;
-  /** The expected exit code. If omitted, the two exit codes only have to be equal. */
+  /** The expected exit code. If omitted, it follows from the result of Kafka's tool. */
   readonly code?: number;
   /** Normalizes output that varies between runs. */
   readonly normalize?: (stdout: string) => string;
@@ -46,7 +47,7 @@ export class BothTools implements Disposable {
     return tool === "kafka-cluster" ? [...args, ...this.#server] : [...this.#server, ...args];
   }
 
-  /** Asserts that both tools have the same exit code and standard output. */
+  /** Asserts that both tools have the same standard output, and Naru's the expected exit code. */
   async assertSameOutput(
     tool: ToolName,
     args: readonly string[],
@@ -58,7 +59,7 @@ export class BothTools implements Disposable {
     ]);
     assert.deepEqual(
       { code: actual.code, stdout: normalize(actual.stdout) },
-      { code: expected.code, stdout: normalize(expected.stdout) },
+      { code: expectedCode(tool, expected), stdout: normalize(expected.stdout) },
       actual.stderr,
     );
     if (code !== undefined) assert.equal(actual.code, code, actual.stderr);

@@ -6,6 +6,7 @@ import type { KafkaTools } from "@naru/harness/apache-kafka/tools";
 import { repository } from "@naru/harness/brokers/naru";
 import { type ProcessResult, run } from "@naru/harness/processes";
 import type { Check } from "../../runner/suite.ts";
+import { expectedCode } from "./expected-code.ts";
 
 const script = path.join(repository, "bin", "kafka-configs.sh");
 
@@ -106,7 +107,8 @@ export async function checkConfigs(
     await check(`kafka-configs ${argLine}`, async () => {
       const args = argLine.split(" ");
       const expected = await tools.run("kafka-configs", [...server, ...args]);
-      assert.deepEqual(comparable(await runNaruTool(args)), comparable(expected));
+      const code = expectedCode("kafka-configs", expected);
+      assert.deepEqual(comparable(await runNaruTool(args)), comparable({ ...expected, code }));
     });
   }
   await check("kafka-configs reads --add-config-file, and needs no server flag", async () => {

@@ -79,3 +79,11 @@ for (const [line, message] of failures) {
     assert.deepEqual({ code, out }, { code: 1, out: "" });
   });
 }
+
+test("an interrupted dlt show fails", async () => {
+  const rig = await rigWithDeadLetters();
+  rig.stop.abort();
+
+  const err = "The command was interrupted. The output is incomplete.";
+  assert.deepEqual(await rig.line(`dlt show ${DLT}`), { code: 1, out: "", err });
+});

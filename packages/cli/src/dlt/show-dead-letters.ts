@@ -31,6 +31,11 @@ export async function showDeadLetters(
     }
   });
 
+  if (services.stop.aborted) {
+    io.err("The command was interrupted. The output is incomplete.");
+    return 1;
+  }
+
   if (count === 0 && !signal.aborted) io.err(noDeadLettersText(topic, options));
   return 0;
 }

@@ -29,6 +29,7 @@ test("the console share consumer acknowledges only the records it prints, with r
   const rest = await consume();
   assert.equal(rest.out, "Delivery:1\tb\nDelivery:1\tc\n");
   assert.match(rest.err, /TimeoutException\nProcessed a total of 2 messages/);
+  assert.equal(rest.code, 0);
   assert.equal((await consume()).out, "");
 });
 
@@ -48,6 +49,17 @@ test("the console share consumer applies share properties and rejects consumer p
   assert.match(refused.err, /share\.auto\.offset\.reset/);
   await consume("--max-messages 1 --command-property share.acquire.mode=batch_optimized");
   assert.equal((await consume()).out, "Delivery:2\tb\nDelivery:2\tc\n");
+});
+
+test("the console share consumer fails if a broker error ends the read", async () => {
+  const { rig } = await queue();
+  await rig.line("group reset-offsets classic --topic jobs --to earliest");
+  const line = "--bootstrap-server localhost:9092 --group classic --topic jobs";
+
+  const { code, err } = await rig.kafkaTool("kafka-console-share-consumer", line);
+
+  assert.equal(code, 1);
+  assert.match(err, /terminating consumer process/);
 });
 
 test("naru group and naru lag show, reset and delete a share group", async () => {

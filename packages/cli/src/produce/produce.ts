@@ -33,7 +33,8 @@ interface Pipeline {
   readonly encode: RecordEncoder | undefined;
   readonly sender: RecordSender;
   readonly stop: AbortSignal;
-  readonly isFile: boolean;
+  /** Whether the input is typed at a terminal, where Ctrl-C is a regular way to end it. */
+  readonly isTyped: boolean;
 }
 
 /** Runs `produce`. Returns 0 if every line was written. */
@@ -59,7 +60,8 @@ export async function produce(
 
     let unsentLine: number | undefined;
     try {
-      const pipeline = { recordOf, encode, sender, stop, isFile: options.file !== undefined };
+      const isTyped = options.file === undefined && io.isInteractive;
+      const pipeline = { recordOf, encode, sender, stop, isTyped };
       unsentLine = await sendLines(linesOf(options, services, io), pipeline);
       // On a slow link, a copy can take longer than `close` waits. Only the signal rejects this.
       if (isCopy) await producer.flush({ signal: stop }).catch(() => {});
@@ -68,25 +70,22 @@ export async function produce(
       await producer.close();
       if (sender.failure === undefined) throw error;
       // The line after an interruption is not where to resume, because an earlier one has failed.
-      if (stop.aborted) return sender.failure;
+      if (stop.aborted) return failureMessage(sender.failure, progress);
       io.err(failureMessage(sender.failure, progress));
       throw error;
     }
     await producer.close();
 
-    // A signal is the regular way to end text input, so this is not an error.
-    if (unsentLine !== undefined && sender.failure === undefined)
-      io.err(interruptionError(unsentLine).message);
-
     if (options.report) printReport(producer, options.topic, io);
-    return sender.failure;
+    if (sender.failure !== undefined) return failureMessage(sender.failure, progress);
+    return unsentLine === undefined ? undefined : interruptionError(unsentLine).message;
   });
 
   progress.finish(options.topic);
   if (options.json) io.out(JSON.stringify(progress.totals(options.topic)));
   if (failure === undefined) return 0;
 
-  io.err(failureMessage(failure, progress));
+  io.err(failure);
   return 1;
 }
 
@@ -108,7 +107,7 @@ async function sendLines(
   chunks: AsyncIterable<Uint8Array[]>,
   pipeline: Pipeline,
 ): Promise<number | undefined> {
-  const { sender, stop, isFile } = pipeline;
+  const { sender, stop, isTyped } = pipeline;
   let lineNumber = 1;
 
   for await (const chunk of chunks) {
@@ -120,7 +119,7 @@ async function sendLines(
     lineNumber += chunk.length;
   }
 
-  return isFile && stop.aborted ? lineNumber : undefined;
+  return stop.aborted && !isTyped ? lineNumber : undefined;
 }
 
 async function sendChunk(

@@ -51,10 +51,7 @@ function firstLines(count: number): number[] {
   return Array.from({ length: count }, (_, index) => index + 1);
 }
 
-for (const [format, exitCode] of [
-  ["text", 0],
-  ["json", 1],
-] as const) {
+for (const format of ["text", "json"]) {
   const command = `produce t --input-format ${format} --file large --command-config config`;
 
   test(`a signal ends the wait for an unreachable broker, with ${format} input`, async () => {
@@ -79,7 +76,7 @@ for (const [format, exitCode] of [
     const { code, err } = await rig.line(command);
 
     const [, line] = /Line (\d+) and the lines after it were not written/.exec(err) ?? [];
-    assert.equal(code, exitCode);
+    assert.equal(code, 1);
     assert.ok(Number(line) > 1, err);
     assert.deepEqual(await writtenLines(rig), firstLines(Number(line) - 1));
   });

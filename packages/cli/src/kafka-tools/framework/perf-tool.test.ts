@@ -24,6 +24,7 @@ test(
       `${THERE} --num-records 22 --timeout 4000 --command-property isolation.level=read_committed`,
     );
     assert.match(read.out, /^WARNING.*\n[^,]+, [^,]+, 0\.0820, [\d.]+, 21, /m);
+    assert.deepEqual([sent.code, read.code], [0, 1]);
   },
 );
 
@@ -31,7 +32,8 @@ test("a send error is reported once, and failed records are not counted", async 
   const rig = await CommandRig.start();
   const flags =
     "--num-records 9 --throughput -1 --record-size 900 --command-property acks=1 max.request.size=500";
-  const { out, err } = await rig.kafkaTool("kafka-producer-perf-test", `${THERE} ${flags}`);
+  const { code, out, err } = await rig.kafkaTool("kafka-producer-perf-test", `${THERE} ${flags}`);
+  assert.equal(code, 1);
   assert.match(out, /^0 records sent/);
   assert.match(err, /^.*max\.request\.size.*$/);
 });

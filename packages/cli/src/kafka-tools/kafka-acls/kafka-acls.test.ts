@@ -36,7 +36,7 @@ for (const [name, flags, input, code, output, kept] of [
     "orders bob refunds ann",
   ],
   ["removes a topic's ACLs without a prompt", " --force", "", 0, /^$/, "refunds ann"],
-  ["keeps the ACLs if the answer is no", "", "n\n", 0, /delete all ACLs .*name=orders/, ALL],
+  ["keeps the ACLs if the answer is no", "", "n\n", 1, /delete all ACLs .*name=orders/, ALL],
   ["fails without an answer", "", "", 1, /found no answer/, ALL],
 ] as const) {
   test(`kafka-acls --remove ${name}`, async () => {

@@ -22,10 +22,11 @@ interface DescribeContext {
 export async function describeResources(
   { type, name, isAll }: DescribeRequest,
   { admin, cluster, io }: DescribeContext,
-): Promise<void> {
+): Promise<number> {
   if (!isAll && name !== undefined && !(await exists(type, name, { admin, cluster }))) {
     io.out(`The ${singular(type)} '${name}' doesn't exist and doesn't have dynamic config.`);
-    return;
+    // A group or a subscription needs no creation, so the message is a complete result.
+    return type === "groups" || type === "client-metrics" ? 0 : 1;
   }
 
   const names = name === undefined ? await namesOf(type, { admin, cluster }) : [name];
@@ -46,6 +47,7 @@ export async function describeResources(
       );
     }
   }
+  return 0;
 }
 
 function text(value: string | null): string {

@@ -56,10 +56,10 @@ const cases: readonly (readonly [string, number, string])[] = [
   ["-describe -topic=orders", 0, `Dynamic configs for topic orders are:\n  ${RETENTION}\n`],
   [
     "--describe --topic nowhere",
-    0,
+    1,
     "The topic 'nowhere' doesn't exist and doesn't have dynamic config.\n",
   ],
-  ["--describe --broker 7", 0, "The broker '7' doesn't exist and doesn't have dynamic config.\n"],
+  ["--describe --broker 7", 1, "The broker '7' doesn't exist and doesn't have dynamic config.\n"],
   ["--describe --group g", 0, "The group 'g' doesn't exist and doesn't have dynamic config.\n"],
   [
     "--describe --client-metrics m",

@@ -20,7 +20,7 @@ const description =
 const tool = { flags, description, descriptionWithoutArguments: description };
 
 /**
- * Apache Kafka's kafka-configs, with the same flags, output and exit codes. Errors go to standard
+ * Apache Kafka's kafka-configs, with the same flags and output. Errors go to standard
  * error: the message of a usage error, or the first line of any other exception.
  */
 export function kafkaConfigs(args: readonly string[], services: Services, io: Io): Promise<number> {
@@ -33,8 +33,7 @@ async function run(
 ): Promise<number> {
   try {
     const request = await checkFlags(options);
-    await runAction(request, { options, services, io });
-    return 0;
+    return await runAction(request, { options, services, io });
   } catch (error) {
     if (error instanceof UsageError) throw error;
     // Argument errors have no error code, and are printed without the exception header.
@@ -58,7 +57,7 @@ interface ToolContext {
 async function runAction(
   request: ConfigCommand,
   { options, services, io }: ToolContext,
-): Promise<void> {
+): Promise<number> {
   const file = options.text("command-config");
   // Read the file first, so that a missing file is a NoSuchFileException and not a usage error.
   if (file !== undefined) await services.readText(file);
@@ -81,9 +80,11 @@ async function runAction(
     : connectCluster(services, servers, { ...settings, endpoints }));
   try {
     await withApiName("Metadata", cluster.refresh([]));
-    if (changes !== undefined)
-      await alter(new ToolAdmin(cluster), { types, names }, { changes, io });
-    else await describe(request, { cluster, isAll: options.has("all"), io });
+    if (changes === undefined)
+      return await describe(request, { cluster, isAll: options.has("all"), io });
+
+    await alter(new ToolAdmin(cluster), { types, names }, { changes, io });
+    return 0;
   } finally {
     cluster.close();
   }
@@ -92,16 +93,15 @@ async function runAction(
 async function describe(
   { types, names }: ConfigCommand,
   { cluster, isAll, io }: { readonly cluster: Cluster; readonly isAll: boolean; readonly io: Io },
-): Promise<void> {
+): Promise<number> {
   const admin = new ToolAdmin(cluster);
   const [type = "topics"] = types;
   if (type === "users" || type === "clients" || type === "ips") {
     await describeQuotas(admin, { types, names }, io);
     const isUsersOnly = types.length === 1 && type === "users";
-    if (isUsersOnly && !names.includes("")) await describeScram(admin, names, io);
-    return;
+    return isUsersOnly && !names.includes("") ? describeScram(admin, names, io) : 0;
   }
-  await describeResources({ type, name: names[0], isAll }, { admin, cluster, io });
+  return describeResources({ type, name: names[0], isAll }, { admin, cluster, io });
 }
 
 function formatError(error: Error, options: ToolOptions): string {

@@ -19,12 +19,12 @@ export function isScram(key: string): key is ScramMechanism {
   return Object.hasOwn(scramMechanisms, key);
 }
 
-/** Runs --describe for these users, or for all users with SCRAM credentials. */
+/** Runs --describe for these users, or for all users with SCRAM credentials. Returns the exit code. */
 export async function describeScram(
   admin: ToolAdmin,
   users: readonly string[],
   io: Io,
-): Promise<void> {
+): Promise<number> {
   const request = admin.describeScramCredentials(users.length === 0 ? undefined : users);
   const described = await withApiName("DescribeUserScramCredentials", request);
 
@@ -43,6 +43,7 @@ export async function describeScram(
       );
     }
   }
+  return described.every(({ error }) => error === "NONE" || error === "RESOURCE_NOT_FOUND") ? 0 : 1;
 }
 
 /** Runs --alter for a user's credentials. The password is salted locally and never sent. */

@@ -18,6 +18,9 @@ export interface ConsumeLoopOptions {
   readonly io: Io;
 }
 
+/** The error that Kafka's tools print after --timeout-ms. */
+export const TIMEOUT_EXCEPTION = "org.apache.kafka.common.errors.TimeoutException";
+
 /** One run of the tool. Prints records until a limit is reached, a signal arrives or it fails. */
 export class ConsumeLoop {
   readonly #options: ConsumeLoopOptions;
@@ -28,8 +31,8 @@ export class ConsumeLoop {
     this.#options = options;
   }
 
-  /** Throws only if a record cannot be formatted. Other errors are printed and end the run. */
-  async run(): Promise<void> {
+  /** Returns the exit code. Throws only if a record cannot be formatted. */
+  async run(): Promise<number> {
     const { consumer, io } = this.#options;
     const reason = await this.#read();
     if (reason !== undefined) {
@@ -39,6 +42,7 @@ export class ConsumeLoop {
     await consumer.close();
     io.err(`Processed a total of ${this.#count} messages`);
     if (this.#formatError !== undefined) throw this.#formatError;
+    return reason === undefined || reason === TIMEOUT_EXCEPTION ? 0 : 1;
   }
 
   /** Consumes until a stop condition. Returns the error that Kafka's tool would log, if any. */
@@ -51,10 +55,8 @@ export class ConsumeLoop {
       signals: [services.stop, io.outputEnded],
     };
     try {
-      const timedOut = await readRecords(consumer, stopConditions, (records) =>
-        this.#write(records),
-      );
-      return timedOut ? "org.apache.kafka.common.errors.TimeoutException" : undefined;
+      const reason = await readRecords(consumer, stopConditions, (records) => this.#write(records));
+      return reason === "idle" ? TIMEOUT_EXCEPTION : undefined;
     } catch (error) {
       return toolErrorText(error);
     }

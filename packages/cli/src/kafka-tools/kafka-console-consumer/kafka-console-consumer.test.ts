@@ -174,7 +174,7 @@ test("with auto.offset.reset=none, a missing committed offset stops the consumer
     await filled(),
     "--topic t --group g --command-property auto.offset.reset=none",
   );
-  assert.deepEqual([code, out], [0, ""]);
+  assert.deepEqual([code, out], [1, ""]);
   assert.match(err, /t-0: has no committed offset, and autoOffsetReset is none/);
 });
 

@@ -21,8 +21,8 @@ const tool = { flags, description, descriptionWithoutArguments: description };
 
 /**
  * Apache Kafka's kafka-console-consumer. Records go to standard output, and everything else to
- * standard error. It exits with 0 after a timeout, a signal or a broker error, and with 1 for a
- * record that cannot be deserialized.
+ * standard error. It exits with 0 after a timeout, and with 1 after a broker error or for a record
+ * that cannot be deserialized.
  */
 export function kafkaConsoleConsumer(
   args: readonly string[],
@@ -58,12 +58,12 @@ async function run(options: ToolOptions, services: Services, io: Io): Promise<nu
       services,
       io,
     });
-    await loop.run();
+    const exitCode = await loop.run();
+    return signalExitCode(services) || exitCode;
   } finally {
     cluster.close();
     if (options.has("enable-systest-events")) io.out("shutdown_complete");
   }
-  return signalExitCode(services);
 }
 
 interface ConsumerContext {

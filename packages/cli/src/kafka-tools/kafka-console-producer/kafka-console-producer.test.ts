@@ -72,7 +72,7 @@ test("a failed record is reported, and stops the producer only with --sync", asy
   const rig = await CommandRig.start();
   await rig.line("topic create t --config cleanup.policy=compact");
   const reported = await producer(rig, "--topic t", "abc\nde\n");
-  assert.equal(reported.code, 0);
+  assert.equal(reported.code, 1);
   assert.match(
     reported.err,
     /^Error when sending message to topic t with key: null, value: 3 bytes with error: .*Compacted/,

@@ -16,7 +16,7 @@ const tool = { flags, description, descriptionWithoutArguments: description };
 
 /**
  * Apache Kafka's kafka-console-producer: sends one record per line of standard input. A failed
- * record is printed, and the exit code stays 0. With --sync, or for an invalid line, it is 1.
+ * record is printed, and stops the tool only with --sync. Unlike in Kafka, the exit code is then 1.
  */
 export function kafkaConsoleProducer(
   args: readonly string[],
@@ -38,8 +38,8 @@ async function run(options: ToolOptions, services: Services, io: Io): Promise<nu
   const toRecord = lineReader(options.text("topic") ?? "", readerProperties);
   const settings = await producerSettings(options, services, io);
   const records = recordsOf(toRecord, services, io);
-  await sendRecords(records, { options, settings, services, io });
-  return signalExitCode(services);
+  const exitCode = await sendRecords(records, { options, settings, services, io });
+  return signalExitCode(services) || exitCode;
 }
 
 async function producerSettings(
@@ -76,7 +76,7 @@ interface ToolContext {
 async function sendRecords(
   records: AsyncIterable<ProducerRecord>,
   { options, settings, services, io }: ToolContext,
-): Promise<void> {
+): Promise<number> {
   const server = options.text("bootstrap-server") ?? "";
   const cluster = await connectCluster(services, server, settings);
 
@@ -92,6 +92,7 @@ async function sendRecords(
       // Closing flushes the records that preceded an invalid line.
       await producer.close();
     }
+    return sender.hasFailed ? 1 : 0;
   } finally {
     cluster.close();
   }

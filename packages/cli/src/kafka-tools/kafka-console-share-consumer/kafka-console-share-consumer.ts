@@ -52,12 +52,12 @@ async function run(options: ToolOptions, services: Services, io: Io): Promise<nu
       shareAcknowledgementMode: "explicit",
       shareAcquireMode: acquireMode as ShareConsumerOptions["shareAcquireMode"],
     });
-    await printRecords(consumer, outputOptions, io);
+    const exitCode = await printRecords(consumer, outputOptions, io);
+    return signalExitCode(services) || exitCode;
   } finally {
     await kafka.close();
     if (options.has("enable-systest-events")) io.out("shutdown_complete");
   }
-  return signalExitCode(services);
 }
 
 async function printOptions(

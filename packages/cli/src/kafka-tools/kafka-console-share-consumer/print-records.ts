@@ -1,6 +1,7 @@
 import type { ShareConsumer, ShareRecord } from "@naru/client";
 import type { Io } from "../../io.ts";
 import { toolErrorText } from "../framework/tool.ts";
+import { TIMEOUT_EXCEPTION } from "../kafka-console-consumer/consume-loop.ts";
 import type { MessageFormatter } from "../kafka-console-consumer/message-formatter.ts";
 
 /** How records are printed and acknowledged, and when to stop. */
@@ -14,16 +15,21 @@ export interface PrintOptions {
   readonly signal: AbortSignal;
 }
 
-/** Prints records until a limit is reached. Throws only if a record cannot be formatted. */
+/** Prints records, and returns the exit code. Throws only if a record cannot be formatted. */
 export async function printRecords(
   consumer: ShareConsumer,
   options: PrintOptions,
   io: Io,
-): Promise<void> {
+): Promise<number> {
   let count = 0;
+  let exitCode = 0;
+  const onError = (reason: string): void => {
+    io.err(`Error processing message, terminating consumer process: ${reason}`);
+    if (reason !== TIMEOUT_EXCEPTION) exitCode = 1;
+  };
 
   try {
-    for await (const record of receive(consumer, options, io)) {
+    for await (const record of receive(consumer, options, onError)) {
       count += 1;
       let { acknowledgement } = options;
       try {
@@ -43,25 +49,24 @@ export async function printRecords(
     await consumer.close();
     io.err(`Processed a total of ${count} messages`);
   }
+  return exitCode;
 }
 
 /** Acquires no more than `maxMessages`, since each surplus record would lose a delivery attempt. */
 async function* receive(
   consumer: ShareConsumer,
   { maxMessages, timeoutMs, signal }: PrintOptions,
-  io: Io,
+  onError: (reason: string) => void,
 ): AsyncGenerator<ShareRecord> {
   const limits = timeoutMs === undefined ? { signal } : { signal, timeoutMs };
   try {
     for (let remainingCount = maxMessages; remainingCount > 0;) {
       const records = await consumer.poll({ ...limits, maxRecords: remainingCount });
-      if (records.length === 0 && timeoutMs !== undefined)
-        throw new Error("org.apache.kafka.common.errors.TimeoutException");
+      if (records.length === 0 && timeoutMs !== undefined) throw new Error(TIMEOUT_EXCEPTION);
       remainingCount -= records.length;
       yield* records;
     }
   } catch (error) {
-    if (signal.aborted) return;
-    io.err(`Error processing message, terminating consumer process: ${toolErrorText(error)}`);
+    if (!signal.aborted) onError(toolErrorText(error));
   }
 }

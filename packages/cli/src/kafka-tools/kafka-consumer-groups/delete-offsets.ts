@@ -12,7 +12,11 @@ import type { ToolOptions } from "./flags.ts";
 import { parseTopicArgument } from "./topic-argument.ts";
 
 /** Runs --delete-offsets, and prints the outcome for each partition. */
-export async function deleteOffsets(admin: ToolAdmin, options: ToolOptions, io: Io): Promise<void> {
+export async function deleteOffsets(
+  admin: ToolAdmin,
+  options: ToolOptions,
+  io: Io,
+): Promise<number> {
   const groupId = options.text("group") ?? "";
   const { partitions, unknown } = await resolvePartitions(admin, options.all("topic"));
 
@@ -46,6 +50,7 @@ export async function deleteOffsets(admin: ToolAdmin, options: ToolOptions, io: 
   const table = [["TOPIC", "PARTITION", "STATUS"], ...rows];
   for (const row of table)
     for (const line of formatColumns([row], [topicWidth, 10, 15])) io.out(line);
+  return all.every(({ error }) => error === "NONE") ? 0 : 1;
 }
 
 interface ResolvedPartitions {

@@ -5,7 +5,11 @@ import type { ToolOptions } from "./flags.ts";
 import { consumerGroups } from "./list.ts";
 
 /** Runs --delete, and prints the reason for each group that could not be deleted. */
-export async function deleteGroups(admin: ToolAdmin, options: ToolOptions, io: Io): Promise<void> {
+export async function deleteGroups(
+  admin: ToolAdmin,
+  options: ToolOptions,
+  io: Io,
+): Promise<number> {
   const groupIds = options.has("all-groups")
     ? (await consumerGroups(admin)).map(({ groupId }) => groupId)
     : [...new Set(options.all("group"))];
@@ -14,15 +18,15 @@ export async function deleteGroups(admin: ToolAdmin, options: ToolOptions, io: I
     name,
     failure: error === "NONE" ? undefined : javaException(error),
   }));
-  printDeletions("consumer", deletions, io);
+  return printDeletions("consumer", deletions, io);
 }
 
-/** Prints the groups that were deleted, and the failure of each other group. */
+/** Prints the groups that were deleted, and the failure of each other. Returns the exit code. */
 export function printDeletions(
   type: "consumer" | "share",
   deletions: readonly { readonly name: string; readonly failure: string | undefined }[],
   io: Io,
-): void {
+): number {
   const failed = deletions.filter(({ failure }) => failure !== undefined);
   const deleted = deletions
     .filter(({ failure }) => failure === undefined)
@@ -30,7 +34,7 @@ export function printDeletions(
     .join(", ");
   if (failed.length === 0) {
     io.out(`Deletion of requested ${type} groups (${deleted}) was successful.`);
-    return;
+    return 0;
   }
 
   io.out("");
@@ -38,8 +42,9 @@ export function printDeletions(
   for (const { name, failure } of failed) {
     io.out(`* Group '${name}' could not be deleted due to: ${failure}`);
   }
-  if (deleted === "") return;
-
-  io.out("");
-  io.out(`These ${type} groups were deleted successfully: ${deleted}`);
+  if (deleted !== "") {
+    io.out("");
+    io.out(`These ${type} groups were deleted successfully: ${deleted}`);
+  }
+  return 1;
 }

@@ -29,17 +29,26 @@ interface ResetContext {
 }
 
 /** Runs --reset-offsets: prints a plan for each group, and applies it with --execute. */
-export async function resetOffsets(admin: ToolAdmin, context: ResetContext, io: Io): Promise<void> {
+export async function resetOffsets(
+  admin: ToolAdmin,
+  context: ResetContext,
+  io: Io,
+): Promise<number> {
   const { options } = context;
   const groupIds = options.has("all-groups")
     ? (await consumerGroups(admin)).map(({ groupId }) => groupId)
     : [...new Set(options.all("group"))];
 
   const plans: GroupPlan[] = [];
+  let exitCode = 0;
   for (const groupId of groupIds) {
     const state = await stateOf(admin, groupId);
     if (state === "Empty") {
-      plans.push([groupId, await resetGroup(admin, { ...context, groupId }, io)]);
+      const offsets = await resetGroup(admin, { ...context, groupId }, io);
+      // A named group without offsets is probably misspelled.
+      if (offsets === undefined || (offsets.length === 0 && !options.has("all-groups")))
+        exitCode = 1;
+      plans.push([groupId, offsets ?? []]);
       continue;
     }
 
@@ -49,6 +58,7 @@ export async function resetOffsets(admin: ToolAdmin, context: ResetContext, io: 
         `but the current state is ${state}.`,
     );
     plans.push([groupId, []]);
+    exitCode = 1;
   }
 
   if (options.has("export")) {
@@ -56,11 +66,12 @@ export async function resetOffsets(admin: ToolAdmin, context: ResetContext, io: 
     // Write exact names to a file or pipe, but escape control characters on a terminal.
     if (io.isInteractive) printText(io, csv);
     else await io.write(Buffer.from(`${csv}\n`));
-    return;
+    return exitCode;
   }
 
   io.out("");
   for (const line of tableLines(plans)) io.out(line);
+  return exitCode;
 }
 
 /** Returns a group's state. A missing group can be reset like an empty one. */
@@ -74,17 +85,18 @@ async function stateOf(admin: ToolAdmin, groupId: string): Promise<string> {
   }
 }
 
+/** Returns the new offsets, or undefined if --from-file has no rows for the group. */
 async function resetGroup(
   admin: ToolAdmin,
   { cluster, options, services, groupId }: ResetContext & { readonly groupId: string },
   io: Io,
-): Promise<readonly NewOffset[]> {
+): Promise<readonly NewOffset[] | undefined> {
   const partitions = await partitionsOf(admin, groupId, options);
   const target = await resolvedTarget(options, services, groupId);
   if (target === undefined) {
     io.out("");
     io.out(`Error: No reset plan for group ${groupId} found`);
-    return [];
+    return undefined;
   }
 
   const { offsets, notes } = await planReset(cluster, { groupId, partitions, target });

@@ -25,7 +25,7 @@ interface Progress {
   rebalanceMs: number;
 }
 
-/** Runs kafka-consumer-perf-test. As in Kafka's tool, a timeout is only a warning. */
+/** Runs kafka-consumer-perf-test. Exits with 1 if it has received too few records. */
 export function kafkaConsumerPerfTest(
   args: readonly string[],
   services: Services,
@@ -39,7 +39,7 @@ export function kafkaConsumerPerfTest(
         checkFlags(options, io);
         const properties = await propertiesOf(options, services);
         await using kafka = await clientOf(properties, "consumer", services, io);
-        const consumer = await measure(kafka, options, services, io);
+        const { consumer, isComplete } = await measure(kafka, options, services, io);
 
         const names = {
           group: "consumer-fetch-manager-metrics",
@@ -47,7 +47,7 @@ export function kafkaConsumerPerfTest(
         };
         if (options.has("print-metrics"))
           for (const line of metricLines(consumer.metrics(), names)) io.out(line);
-        return signalExitCode(services);
+        return signalExitCode(services) || (isComplete ? 0 : 1);
       }),
   );
 }
@@ -111,7 +111,7 @@ async function measure(
   options: ToolOptions,
   { runtime: { clock }, stop }: Services,
   io: Io,
-): Promise<Consumer> {
+): Promise<{ consumer: Consumer; isComplete: boolean }> {
   const { recordCount, timeoutMs, intervalMs, date } = limitsOf(options);
   const isDetailed = options.has("show-detailed-stats");
   if (!options.has("hide-header"))
@@ -145,7 +145,7 @@ async function measure(
   }
 
   if (!isDetailed) io.out(`${date(reported.atMs)}, ${date(now.atMs)}, ${columns(reported, now)}`);
-  return consumer;
+  return { consumer, isComplete: now.records >= recordCount };
 }
 
 /** Creates a consumer that adds the duration of each rebalance to `progress`. */

@@ -29,8 +29,8 @@ export async function kafkaProducerPerfTest(
     return args.length === 0 ? 0 : 1;
   }
   try {
-    await measure(readFlags(args), services, io);
-    return signalExitCode(services);
+    const exitCode = await measure(readFlags(args), services, io);
+    return signalExitCode(services) || exitCode;
   } catch (error) {
     io.err(
       `kafka-producer-perf-test: error: ${error instanceof UsageError ? messageOf(error) : toolErrorText(error)}`,
@@ -39,7 +39,7 @@ export async function kafkaProducerPerfTest(
   }
 }
 
-async function measure(options: ToolOptions, services: Services, io: Io): Promise<void> {
+async function measure(options: ToolOptions, services: Services, io: Io): Promise<number> {
   const valueOf = await valuesOf(options, services, io);
   for (const [old, name] of renamedFlags.filter(([flag]) => options.has(flag))) {
     io.out(
@@ -67,12 +67,13 @@ async function measure(options: ToolOptions, services: Services, io: Io): Promis
       `Warmup first ${plan.warmUpCount} records. Steady state results will print after the complete test summary.`,
     );
   }
-  await new PerfRun(plan, services.runtime.clock, io).run(producer, services.stop);
-  if (!options.has("print-metrics")) return;
+  const exitCode = await new PerfRun(plan, services.runtime.clock, io).run(producer, services.stop);
+  if (!options.has("print-metrics")) return exitCode;
 
   const clientId = properties.get("client.id")!;
   for (const line of metricLines(producer.metrics(), { group: "producer-metrics", clientId }))
     io.out(line);
+  return exitCode;
 }
 
 async function propertiesOf(options: ToolOptions, services: Services): Promise<Properties> {

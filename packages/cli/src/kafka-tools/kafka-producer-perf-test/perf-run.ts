@@ -42,8 +42,8 @@ export class PerfRun {
     this.#window = new SendStats(this.#nowMs());
   }
 
-  /** Sends all records, and prints the summary. */
-  async run(producer: Producer, stop: AbortSignal): Promise<void> {
+  /** Sends all records, and prints the summary. Returns 1 if a record has failed. */
+  async run(producer: Producer, stop: AbortSignal): Promise<number> {
     const { recordCount, transactionMs } = this.#plan;
     const bufferBytes = producer.metrics()["buffer-total-bytes"];
     const shouldContinue = (): boolean => this.#sentCount < recordCount && !stop.aborted;
@@ -61,6 +61,7 @@ export class PerfRun {
     this.#io.out(this.#total.totalLine(this.#nowMs(), "records"));
     if (this.#steadyStats !== undefined)
       this.#io.out(this.#steadyStats.totalLine(this.#nowMs(), "steady state records"));
+    return this.#errors.size > 0 ? 1 : 0;
   }
 
   #sendSlice(sender: Pick<Producer, "send">, bufferBytes: number): Promise<void> {

@@ -7,13 +7,17 @@ import type { ToolOptions } from "../kafka-consumer-groups/flags.ts";
 import { selectedGroups } from "./describe.ts";
 
 /** Runs --delete. It never deletes a group of another type. */
-export async function deleteGroups(admin: ToolAdmin, options: ToolOptions, io: Io): Promise<void> {
+export async function deleteGroups(
+  admin: ToolAdmin,
+  options: ToolOptions,
+  io: Io,
+): Promise<number> {
   const shareGroups = await admin.listGroups({ types: ["share"] });
   const deletions = (await selectedGroups(admin, options)).map(async (name) => ({
     name,
     failure: await deleteGroup(admin, name, shareGroups),
   }));
-  printDeletions("share", await Promise.all(deletions), io);
+  return printDeletions("share", await Promise.all(deletions), io);
 }
 
 /** Returns the exception that Kafka's tool prints, or undefined if the group was deleted. */
@@ -32,9 +36,14 @@ async function deleteGroup(
 }
 
 /** Runs --delete-offsets, and prints the outcome for each topic. */
-export async function deleteOffsets(admin: ToolAdmin, options: ToolOptions, io: Io): Promise<void> {
+export async function deleteOffsets(
+  admin: ToolAdmin,
+  options: ToolOptions,
+  io: Io,
+): Promise<number> {
   const rows = [["TOPIC", "STATUS"]];
   let groupFailure: string[] = [];
+  let exitCode = 0;
   for (const topic of [...new Set(options.all("topic"))].sort()) {
     try {
       await admin.deleteShareGroupOffsets(options.text("group")!, topic);
@@ -43,8 +52,10 @@ export async function deleteOffsets(admin: ToolAdmin, options: ToolOptions, io: 
       if (!(error instanceof ItemError)) throw error;
       const status = `Error: ${error.brokerMessage ?? javaMessage(error.code)}`;
       rows.push([topic, status]);
+      exitCode = 1;
       if (!error.code.includes("TOPIC")) groupFailure = ["", status];
     }
   }
   for (const line of [...groupFailure, "", ...formatColumns(rows, [15])]) io.out(line);
+  return exitCode;
 }

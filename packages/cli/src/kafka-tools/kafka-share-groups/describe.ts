@@ -13,7 +13,7 @@ type Column<Row> = readonly [
 ];
 
 /** Runs --list. */
-export async function list(admin: ToolAdmin, options: ToolOptions, io: Io): Promise<void> {
+export async function list(admin: ToolAdmin, options: ToolOptions, io: Io): Promise<number> {
   const states = parseNames(options.text("state"), ["Stable", "Dead", "Empty"], {
     list: "state list",
     all: "states",
@@ -24,6 +24,7 @@ export async function list(admin: ToolAdmin, options: ToolOptions, io: Io): Prom
     ? formatColumns([["GROUP", "STATE"], ...rows], [15])
     : groups.map(({ groupId }) => groupId);
   for (const line of lines) io.out(line);
+  return 0;
 }
 
 /** Returns the sorted group IDs that --group or --all-groups selects. */
@@ -35,7 +36,7 @@ export async function selectedGroups(admin: ToolAdmin, options: ToolOptions): Pr
 }
 
 /** Runs --describe, which prints the offsets, --members or --state of each group. */
-export async function describe(admin: ToolAdmin, options: ToolOptions, io: Io): Promise<void> {
+export async function describe(admin: ToolAdmin, options: ToolOptions, io: Io): Promise<number> {
   const groupIds = await selectedGroups(admin, options);
   for (const group of await Promise.all(groupIds.map((id) => admin.describeShareGroup(id)))) {
     const view = options.has("members")
@@ -48,6 +49,7 @@ export async function describe(admin: ToolAdmin, options: ToolOptions, io: Io): 
     const lines = view?.(group, options) ?? (await offsetLines(admin, group.groupId, options));
     if (lines.length > 0) for (const line of ["", ...lines]) io.out(line);
   }
+  return 0;
 }
 
 async function offsetLines(

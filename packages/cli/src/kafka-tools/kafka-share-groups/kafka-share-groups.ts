@@ -19,7 +19,7 @@ const actions = { list, describe, delete: deleteGroups, "delete-offsets": delete
 
 /**
  * Apache Kafka's kafka-share-groups, with the same flags and output. As in Kafka, a failure is
- * printed on standard output with exit code 0. A usage error exits with 1.
+ * printed on standard output. Unlike in Kafka, it exits with 1.
  */
 export function kafkaShareGroups(
   args: readonly string[],
@@ -28,7 +28,7 @@ export function kafkaShareGroups(
 ): Promise<number> {
   return runTool(tool, { args, io }, async (options) => {
     try {
-      await run(options, services, io);
+      return await run(options, services, io);
     } catch (error) {
       if (error instanceof UsageError) throw error;
       const reason =
@@ -38,12 +38,12 @@ export function kafkaShareGroups(
 
       io.out("");
       io.out(`Error: Executing share group command failed due to ${reason}`);
+      return 1;
     }
-    return 0;
   });
 }
 
-async function run(options: ToolOptions, services: Services, io: Io): Promise<void> {
+async function run(options: ToolOptions, services: Services, io: Io): Promise<number> {
   const action = checkFlags(options);
   const timeoutMs = options.integer("timeout");
   const cluster = await connectCluster(services, options.text("bootstrap-server")!, {
@@ -51,14 +51,14 @@ async function run(options: ToolOptions, services: Services, io: Io): Promise<vo
     ...(timeoutMs !== undefined && { requestTimeoutMs: timeoutMs }),
   });
   try {
-    if (action === "reset-offsets") await resetOffsets(cluster, options, io);
-    else await actions[action](new ToolAdmin(cluster), options, io);
+    if (action === "reset-offsets") return await resetOffsets(cluster, options, io);
+    return await actions[action](new ToolAdmin(cluster), options, io);
   } finally {
     cluster.close();
   }
 }
 
-async function resetOffsets(cluster: Cluster, options: ToolOptions, io: Io): Promise<void> {
+async function resetOffsets(cluster: Cluster, options: ToolOptions, io: Io): Promise<number> {
   const admin = new ToolAdmin(cluster);
   const groupId = options.text("group")!;
   const group = await admin.findShareGroup(groupId);
@@ -79,4 +79,6 @@ async function resetOffsets(cluster: Cluster, options: ToolOptions, io: Io): Pro
 
   const warnings = notes.flatMap(({ text }) => ["", `Warn: ${text}`]);
   for (const line of [...warnings, "", ...tableLines([[groupId, offsets]])]) io.out(line);
+  // A group without offsets is probably misspelled.
+  return offsets.length > 0 ? 0 : 1;
 }
