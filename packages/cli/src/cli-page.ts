@@ -220,8 +220,9 @@ const kafkaToolPages: readonly KafkaToolPage[] = [
   {
     name: "kafka-streams-application-reset",
     text: [
-      "Unlike Kafka's tool, it does not delete the topics of another application whose ID starts with this",
-      "application's ID, and `--force` with `--dry-run` does not remove members.",
+      "Unlike Kafka's tool, it changes nothing if a topic's name also fits another application ID. List the topics to delete",
+      "with `--internal-topics` in that case. It fails if the application does not exist and no topic is named.",
+      "`--force` with `--dry-run` does not remove members.",
     ],
     flags: streamsResetFlags,
     examples: ["--application-id sales --input-topics orders --dry-run"],

@@ -4,7 +4,7 @@ import type { Io } from "../io.ts";
 import { connect } from "../schema-registry/schema-commands.ts";
 import { withKafka, type Services } from "../services.ts";
 import { selectTopics, topologyTopics } from "./select-topics.ts";
-import { describeStoppedApplication } from "./stopped-application.ts";
+import { describeStoppedApplication, unknownApplicationText } from "./stopped-application.ts";
 import type { ResetOptions } from "./streams-options.ts";
 
 /** Runs `streams reset`. Fails if the application is still running or does not exist. */
@@ -38,7 +38,7 @@ export async function resetApplication(
     const internalTopics = toDelete.filter((topic) => topics.includes(topic));
     const subjects = allSubjects.filter((subject) => toDelete.includes(topicOf(subject) ?? ""));
     if (!hasGroup && internalTopics.length === 0 && subjects.length === 0) {
-      io.err(`Application '${application}' does not exist. Run 'naru group list' to list groups.`);
+      io.err(unknownApplicationText(application));
       return 1;
     }
 

@@ -1,7 +1,11 @@
 import { internalTopicNames, isGenerated, topicsRead } from "@naru/streams/tools";
 import { importBuilder } from "./import-builder.ts";
-import { ownersText, type StoppedApplication } from "./stopped-application.ts";
+import { inferInternalTopics, type StoppedApplication } from "./stopped-application.ts";
 import type { ResetOptions } from "./streams-options.ts";
+
+const AMBIGUITY_ADVICE =
+  "Pass --topology with the module that exports the application's StreamsBuilder, or " +
+  "name each topic with --delete-topic or --keep-topic.";
 
 interface TopologyTopics {
   readonly sources: readonly string[];
@@ -29,34 +33,26 @@ export function selectTopics(
   { appState, topology }: { appState: StoppedApplication; topology: TopologyTopics | undefined },
   { application, deleteTopic, keepTopic }: ResetOptions,
 ): { toDelete: string[]; toKeep: string[] } {
-  const { ownersOf, fitsSibling } = appState;
+  const { ownersOf } = appState;
   const notInternal = deleteTopic.find((topic) => ownersOf(topic).length === 0);
   if (notInternal !== undefined)
     throw new Error(`--delete-topic: ${notInternal} is not an internal topic of '${application}'.`);
   const missing = keepTopic.find((topic) => !names.includes(topic));
   if (missing !== undefined) throw new Error(`--keep-topic: ${missing} does not exist.`);
 
-  const shouldDelete = (topic: string): boolean | undefined => {
-    if (keepTopic.includes(topic)) return false;
-    if (deleteTopic.includes(topic)) return true;
-    if (topology === undefined && fitsSibling(topic)) return false;
-
-    const hasOneOwner = ownersOf(topic).length === 1;
-    if (topology === undefined) return hasOneOwner ? true : undefined;
-    // A generated name can be left from an earlier version of the topology.
-    return topology.internal.includes(topic) || (hasOneOwner && isGenerated(topic));
-  };
-
   const candidates = [...new Set(names)].filter((topic) => ownersOf(topic).length > 0);
-  const undecided = candidates.filter((topic) => shouldDelete(topic) === undefined);
-  if (undecided.length > 0) {
-    throw new Error(
-      "Nothing was changed, because these topic names fit more than one application ID:\n" +
-        `${ownersText(undecided, appState)}\n` +
-        "Pass --topology with the module that exports the application's StreamsBuilder, or " +
-        "name each topic with --delete-topic or --keep-topic.",
-    );
-  }
+  const unnamed = candidates.filter(
+    (topic) => !keepTopic.includes(topic) && !deleteTopic.includes(topic),
+  );
+  // A generated name can be left from an earlier version of the topology.
+  const isLeftOver = (topic: string): boolean => ownersOf(topic).length === 1 && isGenerated(topic);
+  const inferred =
+    topology === undefined
+      ? inferInternalTopics(unnamed, appState, AMBIGUITY_ADVICE)
+      : unnamed.filter((topic) => topology.internal.includes(topic) || isLeftOver(topic));
+
+  const shouldDelete = (topic: string): boolean =>
+    inferred.includes(topic) || (deleteTopic.includes(topic) && !keepTopic.includes(topic));
   return {
     toDelete: candidates.filter(shouldDelete),
     toKeep: candidates.filter((topic) => !shouldDelete(topic)),

@@ -4,8 +4,6 @@ import { hasPartitionTime, possibleOwners } from "@naru/streams/tools";
 /** The state of a streams application that has no active members. */
 export interface StoppedApplication {
   readonly hasGroup: boolean;
-  /** All groups in the cluster. */
-  readonly groupIds: readonly string[];
   /** All topics in the cluster. */
   readonly topics: readonly string[];
   /** The partitions for which the application has committed offsets. */
@@ -82,7 +80,7 @@ export async function describeStoppedApplication(
     narrowByOffsets(topic, ownersOf(topic), offsets).some(
       (id) => id.length > applicationId.length && isStreams(id),
     );
-  return { hasGroup, groupIds, topics, committedPartitions, ownersOf, fitsSibling, removeMembers };
+  return { hasGroup, topics, committedPartitions, ownersOf, fitsSibling, removeMembers };
 }
 
 /** An application consumes its repartition topics, and names them after their stores. */
@@ -98,7 +96,26 @@ function narrowByOffsets(
   return readers.length > 0 ? readers : owners;
 }
 
-/** Returns one line for each topic, with its possible owners. */
-export function ownersText(topics: readonly string[], { ownersOf }: StoppedApplication): string {
-  return topics.map((topic) => `  ${topic} (${ownersOf(topic).join(" or ")})`).join("\n");
+/** Returns the internal topics among `names`. Throws with `advice` if the owner of one is unknown. */
+export function inferInternalTopics(
+  names: readonly string[],
+  { ownersOf, fitsSibling }: StoppedApplication,
+  advice: string,
+): string[] {
+  const topics = names.filter((topic) => ownersOf(topic).length > 0 && !fitsSibling(topic));
+  const ambiguous = topics.filter((topic) => ownersOf(topic).length > 1);
+  if (ambiguous.length === 0) return topics;
+
+  throw new Error(
+    [
+      "Nothing was changed, because these topic names fit more than one application ID:",
+      ...ambiguous.map((topic) => `  ${topic} (${ownersOf(topic).join(" or ")})`),
+      advice,
+    ].join("\n"),
+  );
+}
+
+/** Returns the message for an application that has neither a group nor internal topics. */
+export function unknownApplicationText(applicationId: string): string {
+  return `Application '${applicationId}' does not exist. Run 'naru group list' to list groups.`;
 }

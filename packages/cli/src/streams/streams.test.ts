@@ -228,6 +228,34 @@ for (const [flags, deleted, prints] of resets) {
   });
 }
 
+test("the Kafka tool keeps a topic that may belong to an application without a group", async () => {
+  const rig = await CommandRig.start({ "offsets.topic.num.partitions": 1 });
+  await rig.line(`topic create ${OWN} ${EU}`);
+  const reset = (more = "") => rig.kafkaTool(TOOL, `--application-id shop${more}`);
+
+  const rejected = await reset();
+  assert.equal(rejected.code, 1);
+  assert.match(rejected.err, /shop-eu-totals-changelog \(shop or shop-eu\)\n.*--internal-topics/);
+
+  assert.equal((await reset(` --internal-topics ${OWN}`)).code, 0);
+  assert.match((await rig.line("topic list")).out, /^TOPIC.*\nshop-eu-totals-changelog.*\n$/);
+});
+
+test("the Kafka tool fails for an unknown application, and for a file without the input", async () => {
+  const rig = await rigWithSales("a\n");
+  await rig.line("topic create other");
+  rig.files.set("plan", "other,0,0\n");
+
+  for (const [flags, message] of [
+    ["", /'shop' does not exist/],
+    [" --input-topics sales --from-file plan", /no offset for the input topic sales/],
+  ] as const) {
+    const { code, err } = await rig.kafkaTool(TOOL, `--application-id shop${flags}`);
+    assert.equal(code, 1);
+    assert.match(err, message);
+  }
+});
+
 test("--topology keeps a named topic that the topology lacks", async () => {
   const rig = await CommandRig.start({ "offsets.topic.num.partitions": 1 });
   await rig.line(`topic create ${OWN} shop-price-changelog`);

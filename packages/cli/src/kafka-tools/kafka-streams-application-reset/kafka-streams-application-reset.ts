@@ -13,8 +13,9 @@ import type { ParsedFlags } from "../framework/parsed-flags.ts";
 import { clientConfigFile, reportFailures, runTool, usageError } from "../framework/tool.ts";
 import { withKafka, type Services } from "../../services.ts";
 import {
-  ownersText,
   describeStoppedApplication,
+  inferInternalTopics,
+  unknownApplicationText,
   type StoppedApplication,
 } from "../../streams/stopped-application.ts";
 import { flags, targets, type ToolOptions } from "./flags.ts";
@@ -75,18 +76,12 @@ async function reset(context: ResetContext): Promise<number> {
     force: options.has("force"),
     inputs: topicNames,
   });
-  const { topics, ownersOf } = application;
-  const internalTopics = topics.filter((topic) => ownersOf(topic).length > 0);
-  const specifiedTopics = listOf(options, "internal");
-  const inferred = internalTopics.filter((topic) => !application.fitsSibling(topic));
-  if (specifiedTopics.length === 0) rejectAmbiguousTopics(inferred, application, groupId);
+  const { topics, hasGroup } = application;
+  const toDelete = topicsToDelete(application, context);
+  if (!hasGroup && toDelete.length + topicNames.length === 0)
+    throw new Error(unknownApplicationText(groupId));
   if (!dryRun) await application.removeMembers();
 
-  const notInternal = specifiedTopics.find((topic) => !internalTopics.includes(topic));
-  if (notInternal !== undefined)
-    throw new Error(
-      `--internal-topics: ${notInternal} is no internal topic of ${groupId}. --dry-run lists them.`,
-    );
   if (dryRun)
     io.out(
       "----Dry run displays the actions which will be performed when running Streams Reset Tool----",
@@ -96,30 +91,31 @@ async function reset(context: ResetContext): Promise<number> {
   if (intermediates.length > 0)
     io.out(`Seek-to-end for intermediate topics [${intermediates.join(", ")}]`);
   await resetOffsets(context, topics);
-  const [kind, toDelete] =
-    specifiedTopics.length > 0 ? ["specified", specifiedTopics] : ["inferred", inferred];
+  const kind = options.has("internal-topics") ? "specified" : "inferred";
   io.out(`Deleting ${kind} internal topics [${toDelete.join(", ")}]`);
   if (!dryRun) await admin.deleteTopics(toDelete);
   io.out("Done.");
   return Number(topicNames.some((topic) => !topics.includes(topic)));
 }
 
-/** Kafka's tool deletes every topic with the prefix, even if another group may own it. */
-function rejectAmbiguousTopics(
-  topics: readonly string[],
+/** Kafka's tool deletes every topic with the prefix, even if another application may own it. */
+function topicsToDelete(
   application: StoppedApplication,
-  groupId: string,
-): void {
-  const { groupIds, ownersOf } = application;
-  const ambiguousTopics = topics.filter((topic) =>
-    ownersOf(topic).some((id) => id.length > groupId.length && groupIds.includes(id)),
-  );
-  if (ambiguousTopics.length === 0) return;
+  { options, groupId }: ResetContext,
+): string[] {
+  const { topics, ownersOf } = application;
+  const specified = listOf(options, "internal");
+  if (specified.length === 0) {
+    const advice = "List all topics to delete with --internal-topics, or use 'naru streams reset'.";
+    return inferInternalTopics(topics, application, advice);
+  }
 
+  const notInternal = specified.find(
+    (topic) => !topics.includes(topic) || ownersOf(topic).length === 0,
+  );
+  if (notInternal === undefined) return specified;
   throw new Error(
-    "Nothing was changed, because these topic names also fit another group:\n" +
-      `${ownersText(ambiguousTopics, application)}\n` +
-      "List all topics to delete with --internal-topics, or use 'naru streams reset'.",
+    `--internal-topics: ${notInternal} is no internal topic of ${groupId}. --dry-run lists them.`,
   );
 }
 
@@ -138,6 +134,9 @@ async function resetOffsets(context: ResetContext, existing: readonly string[]):
   if (inputs.length > 0)
     io.out(`Following input topics offsets will be reset to (for consumer group ${groupId})`);
   const offsets = await plan(context, inputs, await inputTarget(context));
+  const omitted = inputs.find((name) => !offsets.some(({ topic }) => topic === name));
+  if (omitted !== undefined)
+    throw new Error(`--from-file has no offset for the input topic ${omitted}.`);
   for (const { topic, partition, offset } of offsets)
     io.out(`Topic: ${topic} Partition: ${partition} Offset: ${offset}`);
 
