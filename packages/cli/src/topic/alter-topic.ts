@@ -3,6 +3,7 @@ import { ProtocolError } from "@naru/protocol";
 import type { Io } from "../io.ts";
 import { withCluster, withKafka, type Services } from "../services.ts";
 import { alterReplicationFactor } from "./alter-replication-factor.ts";
+import { confirmIfInternal } from "./confirm-internal.ts";
 import { parseKeyValues } from "./key-values.ts";
 import { unknownTopicText } from "./unknown-topic.ts";
 import type { AlterOptions } from "./topic-options.ts";
@@ -48,10 +49,20 @@ function flagProblem(options: AlterOptions): string | undefined {
 
 /** Applies the changes that need no reassignment: configuration and partition count. */
 async function alterInPlace(options: AlterOptions, services: Services, io: Io): Promise<number> {
-  const { name, partitions, deleteConfig } = options;
+  const { name, partitions, deleteConfig, yes } = options;
   const configs = parseKeyValues(options.config);
   if ("wrong" in configs) {
     io.err(`--config: found '${configs.wrong}', expected KEY=VALUE, such as retention.ms=60000.`);
+    return 1;
+  }
+
+  // An internal topic must stay compacted, and its keys must stay in their partitions.
+  const policy = configs.pairs["cleanup.policy"] ?? "compact";
+  const isDestructive =
+    partitions !== undefined || policy !== "compact" || deleteConfig.includes("cleanup.policy");
+  const question = `This change can make the contents of ${name} unusable or delete them. Apply it?`;
+  if (isDestructive && !(await confirmIfInternal({ names: [name], yes }, question, io))) {
+    io.err("Nothing was changed.");
     return 1;
   }
 

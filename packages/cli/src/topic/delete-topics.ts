@@ -1,7 +1,7 @@
 import { ToolAdmin } from "@naru/client/tools";
 import type { Io } from "../io.ts";
-import { isConfirmed } from "../is-confirmed.ts";
 import { withCluster, type Services } from "../services.ts";
+import { confirmIfInternal } from "./confirm-internal.ts";
 import type { DeleteOptions } from "./topic-options.ts";
 import { unknownTopicText } from "./unknown-topic.ts";
 
@@ -9,20 +9,14 @@ const OFFSETS_DELETED =
   "Warning: all consumer groups have lost their committed offsets. A consumer that starts with " +
   "auto.offset.reset=latest skips its backlog. Run 'naru group reset-offsets' for each group first.";
 
-/** Kafka's internal topics, and the state that each stores. */
-const INTERNAL_TOPICS: ReadonlyMap<string, string> = new Map([
-  ["__consumer_offsets", "the committed offsets of all consumer groups"],
-  ["__transaction_state", "the state of all transactions"],
-  ["__share_group_state", "the delivery state of all share groups"],
-]);
-
 /** Runs `topic delete`. Returns 0 if every topic was deleted, or is missing with --if-exists. */
 export async function deleteTopics(
   options: DeleteOptions,
   services: Services,
   io: Io,
 ): Promise<number> {
-  if (!(await mayDelete(options, io))) {
+  const question = `Permanently delete ${options.names.join(", ")}?`;
+  if (!(await confirmIfInternal(options, question, io))) {
     io.err("Nothing was deleted.");
     return 1;
   }
@@ -47,14 +41,4 @@ export async function deleteTopics(
   }
 
   return exitCode;
-}
-
-/** Asks for confirmation on a terminal if one of the topics is internal. */
-async function mayDelete({ names, yes }: DeleteOptions, io: Io): Promise<boolean> {
-  const internalNames = names.filter((name) => INTERNAL_TOPICS.has(name));
-  if (yes || internalNames.length === 0 || !io.isInteractive) return true;
-
-  for (const name of internalNames)
-    io.err(`${name} is an internal topic, in which Kafka stores ${INTERNAL_TOPICS.get(name)}.`);
-  return isConfirmed(`Permanently delete ${names.join(", ")}?`, io);
 }

@@ -41,6 +41,6 @@ test("enabling compaction and deleting the offsets topic print what is lost", as
 
   const altered = await rig.line("topic alter t --config cleanup.policy=compact");
   assert.match(altered.err, /records without a key/);
-  assert.match((await rig.line("topic delete __consumer_offsets")).err, /skips its backlog/);
+  assert.match((await rig.line("topic delete __consumer_offsets --yes")).err, /skips its backlog/);
   assert.equal((await rig.line("topic delete t")).err, "");
 });

@@ -1,4 +1,4 @@
-import { ToolAdmin, type TopicView } from "@naru/client/tools";
+import { INTERNAL_TOPICS, ToolAdmin, type TopicView } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
@@ -23,7 +23,7 @@ export async function listTopics(
   const all = await withCluster(services, options, (cluster) =>
     new ToolAdmin(cluster).listTopics(),
   );
-  const topics = all.filter(({ isInternal }) => options.internal || !isInternal);
+  const topics = all.filter((topic) => options.internal || !isInternal(topic));
   if (options.json) {
     io.out(JSON.stringify(topics.map(jsonOf)));
   } else if (topics.length === 0) {
@@ -34,11 +34,17 @@ export async function listTopics(
   return 0;
 }
 
-function jsonOf({ name, topicId, isInternal, partitions }: TopicView): object {
+/** Brokers do not mark the schema registry's topic as internal. */
+function isInternal(topic: TopicView): boolean {
+  return topic.isInternal || INTERNAL_TOPICS.has(topic.name);
+}
+
+function jsonOf(topic: TopicView): object {
+  const { name, topicId, partitions } = topic;
   return {
     name,
     topicId,
-    isInternal,
+    isInternal: isInternal(topic),
     partitionCount: partitions.length,
     replicationFactor: partitions[0]?.replicas.length ?? 0,
   };

@@ -2,6 +2,7 @@ import { clusterOptions, json, type CommandDeclaration, type OptionsOf } from ".
 import { throttleOption } from "../reassignment/throttle-option.ts";
 
 const names = { name: "names", isRest: true, doc: "Topic names." } as const;
+const yes = { name: "yes", kind: "switch", doc: "Do not ask for confirmation." } as const;
 const config = {
   name: "config",
   kind: "list",
@@ -44,7 +45,11 @@ export const listDeclaration = {
   summary: "List topics.",
   arguments: [],
   options: [
-    { name: "internal", kind: "switch", doc: "Include internal topics." },
+    {
+      name: "internal",
+      kind: "switch",
+      doc: "Include internal topics, such as __consumer_offsets and _schemas.",
+    },
     json,
     ...clusterOptions,
   ],
@@ -65,7 +70,8 @@ export const alterDeclaration = {
   details:
     "Adding partitions can change the partition that a key maps to. New replicas are " +
     "placed with rack awareness and copied while the topic stays online. After Ctrl-C, run " +
-    "the command again to follow the reassignment.",
+    "the command again to follow the reassignment. Adding partitions to an internal topic, or " +
+    "changing its cleanup.policy from compact, requires --yes or a confirmation on a terminal.",
   arguments: [{ name: "name", isOptional: true, doc: "Topic name." }],
   options: [
     { name: "partitions", kind: "integer", value: "N", doc: "New total number of partitions." },
@@ -88,6 +94,7 @@ export const alterDeclaration = {
       value: "KEY",
       doc: "Remove a topic override and use the broker default. May be repeated.",
     },
+    yes,
     ...clusterOptions,
   ],
   examples: [
@@ -116,10 +123,7 @@ export const emptyDeclaration = {
     "Internal topics and topics with cleanup.policy=compact cannot be emptied. To empty a " +
     "compacted topic, set cleanup.policy=compact,delete first, and restore the policy afterwards.",
   arguments: [names],
-  options: [
-    { name: "yes", kind: "switch", doc: "Do not ask for confirmation." },
-    ...clusterOptions,
-  ],
+  options: [yes, ...clusterOptions],
   examples: [
     { line: "naru topic empty orders --yes", doc: "Purge a topic. This cannot be undone." },
   ],
@@ -129,12 +133,12 @@ export const deleteDeclaration = {
   name: "topic delete",
   summary: "Delete topics and all their records.",
   details:
-    "On a terminal, asks for confirmation before it deletes one of Kafka's internal topics, " +
-    "such as __consumer_offsets.",
+    "An internal topic, such as __consumer_offsets or _schemas, requires --yes or a " +
+    "confirmation on a terminal.",
   arguments: [names],
   options: [
     { name: "if-exists", kind: "switch", doc: "Do not fail if a topic does not exist." },
-    { name: "yes", kind: "switch", doc: "Do not ask for confirmation." },
+    yes,
     ...clusterOptions,
   ],
   examples: [{ line: "naru topic delete orders", doc: "Delete a topic. This cannot be undone." }],

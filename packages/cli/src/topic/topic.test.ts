@@ -77,7 +77,7 @@ for (const [isInteractive, args, reply, isAsked, isDeleted] of [
   [true, "orders __consumer_offsets", "yes\n", true, true],
   [true, "orders __consumer_offsets --yes", "", false, true],
   [true, "orders", "", false, true],
-  [false, "orders __consumer_offsets", "", false, true],
+  [false, "orders __consumer_offsets", "", false, false],
 ] as const) {
   const situation = isInteractive ? `the reply '${reply.trim()}'` : "no terminal";
   test(`topic delete ${args} with ${situation} deletes ${isDeleted ? "all" : "nothing"}`, async () => {

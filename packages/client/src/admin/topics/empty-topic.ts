@@ -1,9 +1,8 @@
 import { ProtocolError } from "@naru/protocol";
 import type { Admin } from "../admin.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
+import { INTERNAL_TOPICS } from "./internal-topics.ts";
 
-/** Brokers do not mark the schema registry's topic as internal. */
-const SCHEMAS_TOPIC = "_schemas";
 const HIGH_WATERMARK = -1;
 
 /** Deletes all records of a topic. Rejects an internal or compacted topic. */
@@ -13,7 +12,7 @@ export async function emptyTopic(
   options: AdminCallOptions = {},
 ): Promise<void> {
   const { isInternal, partitions } = await admin.describeTopic(topic, options);
-  if (isInternal || topic === SCHEMAS_TOPIC)
+  if (isInternal || INTERNAL_TOPICS.has(topic))
     throw new ProtocolError(
       "INVALID_TOPIC_EXCEPTION",
       `Cannot empty ${topic}: it is an internal topic.`,
