@@ -71,3 +71,20 @@ test("commands report the current state, although the bootstrap server is stale"
   assert.match(await naru("kafka-configs --describe --broker 1"), /^Dynamic configs for broker 1/);
   assert.doesNotMatch(await shell(cluster, { metadataCrossCheck: false })("topic list"), /later/);
 });
+
+for (const [frozenIds, limitMs] of [
+  [[], 100],
+  [[1], 600],
+  [[1, 3], 2_100],
+] as const) {
+  test(`with ${frozenIds.length} frozen brokers, a command takes under ${limitMs} ms`, async () => {
+    await using cluster = await startCluster(THREE_BROKERS);
+    await cluster.createTopic("t");
+    for (const id of frozenIds) cluster.brokers[id - 1]!.pause();
+    const { clock } = cluster.runtime("cli");
+    const startMs = clock.monotonicMs();
+
+    assert.match(await shell(cluster, { bootstrapServers: "broker-2:9092" })("topic list"), /^t /m);
+    assert.ok(clock.monotonicMs() - startMs < limitMs);
+  });
+}
