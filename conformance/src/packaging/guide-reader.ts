@@ -120,9 +120,7 @@ export class GuideReader implements AsyncDisposable {
 
   /** Returns the committed values of a topic, one per line. */
   valuesOf(topic: string): Promise<string> {
-    return this.run(
-      `naru consume ${topic} --from-beginning --exit-at-end`,
-    );
+    return this.run(`naru consume ${topic} --from-beginning --exit-at-end`);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

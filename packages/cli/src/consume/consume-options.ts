@@ -5,7 +5,8 @@ export const consumeDeclaration = {
   summary: "Consume records from a topic.",
   details:
     "Prints each value unchanged on its own line until interrupted or until an exit " +
-    "condition is met. An interruption exits with code 1 if --exit-at-end or --max-messages is set. The --command-config file can contain any consumer property except " +
+    "condition is met. An interruption exits with code 1 if --exit-at-end or " +
+    "--max-messages is set. The --command-config file can contain any consumer property except " +
     "group.id, such as group.protocol=consumer. Command-line options take precedence.",
   arguments: [{ name: "topic", doc: "Topic name." }],
   options: [
@@ -36,7 +37,9 @@ export const consumeDeclaration = {
     {
       name: "exit-at-end",
       kind: "switch",
-      doc: "Exit after reaching the end offsets that were current at startup. Fails if an open transaction still hides committed records after 5 seconds.",
+      doc:
+        "Exit after reaching the end offsets that were current at startup. " +
+        "Fails if an open transaction still hides committed records after 5 seconds.",
     },
     {
       name: "timeout",

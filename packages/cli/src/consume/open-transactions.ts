@@ -6,7 +6,7 @@ const FETCH_BYTES = 1_048_576;
 const POLL_MS = 250;
 
 /** A partition in which committed records follow an open transaction, and so cannot be read yet. */
-export interface BlockedPartition extends TopicPartition {
+interface BlockedPartition extends TopicPartition {
   readonly lastStableOffset: number;
   readonly highWatermark: number;
 }

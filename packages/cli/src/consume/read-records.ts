@@ -17,10 +17,10 @@ export interface StopConditions {
 }
 
 /** The stop condition that was reached. */
-type StopReason = "count" | "end" | "idle" | "signal";
+export type StopReason = "count" | "end" | "idle" | "signal";
 
 /** Handles a batch of records, and returns the number that it processed. */
-type RecordHandler = (records: readonly ConsumerRecord[]) => Promise<number>;
+export type RecordHandler = (records: readonly ConsumerRecord[]) => Promise<number>;
 
 /**
  * Passes records to `handleRecords` until a stop condition is reached. A group's offsets are

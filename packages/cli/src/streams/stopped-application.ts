@@ -96,7 +96,7 @@ function narrowByOffsets(
   return readers.length > 0 ? readers : owners;
 }
 
-/** Returns the internal topics among `names`. Throws with `advice` if the owner of one is unknown. */
+/** Returns the internal topics among `names`. Throws with `advice` if an owner is unknown. */
 export function inferInternalTopics(
   names: readonly string[],
   { ownersOf, fitsSibling }: StoppedApplication,

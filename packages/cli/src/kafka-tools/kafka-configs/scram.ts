@@ -19,7 +19,7 @@ export function isScram(key: string): key is ScramMechanism {
   return Object.hasOwn(scramMechanisms, key);
 }
 
-/** Runs --describe for these users, or for all users with SCRAM credentials. Returns the exit code. */
+/** Runs --describe for these users, or for all with SCRAM credentials. Returns the exit code. */
 export async function describeScram(
   admin: ToolAdmin,
   users: readonly string[],
