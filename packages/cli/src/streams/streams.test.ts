@@ -171,7 +171,11 @@ test(
       (await reset("--force --internal-topics sales")).err,
       /sales is no internal topic/,
     );
-    assert.match((await reset("--shift-by -1")).out, /^Topic: sales Partition: 0 Offset: 1$/m);
+    assert.match((await reset("--shift-by -1")).err, /is still active/);
+    assert.match(
+      (await reset("--force --shift-by -1")).out,
+      /^Topic: sales Partition: 0 Offset: 1$/m,
+    );
     assert.equal(await (await started(rig, "shop")).store("totals").get("a"), 1);
   },
 );

@@ -1,4 +1,4 @@
-// Goal: match the stdout, stderr and exit codes of Apache Kafka 4.3.1's kafka-configs exactly.
+// Goal: match the stdout and stderr of Apache Kafka 4.3.1's kafka-configs exactly.
 // Method: compare with output captured from the real tool for the same flags.
 import assert from "node:assert/strict";
 import { test } from "node:test";
