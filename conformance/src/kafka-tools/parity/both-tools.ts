@@ -13,6 +13,8 @@ export interface CommandCase {
   readonly input?: string;
   /** The expected exit code. If omitted, it follows from the result of Kafka's tool. */
   readonly code?: number;
+  /** Whether Kafka's tool only logs a failure and exits with 0. The driver suppresses its log. */
+  readonly logsFailure?: boolean;
   /** Normalizes output that varies between runs. */
   readonly normalize?: (stdout: string) => string;
 }
@@ -51,7 +53,7 @@ export class BothTools implements Disposable {
   async assertSameOutput(
     tool: ToolName,
     args: readonly string[],
-    { input, code, normalize = (stdout) => stdout }: CommandCase = {},
+    { input, code, logsFailure = false, normalize = (stdout) => stdout }: CommandCase = {},
   ): Promise<void> {
     const [expected, actual] = await Promise.all([
       this.runKafka(tool, args, input),
@@ -59,7 +61,7 @@ export class BothTools implements Disposable {
     ]);
     assert.deepEqual(
       { code: actual.code, stdout: normalize(actual.stdout) },
-      { code: expectedCode(tool, expected), stdout: normalize(expected.stdout) },
+      { code: logsFailure ? 1 : expectedCode(tool, expected), stdout: normalize(expected.stdout) },
       actual.stderr,
     );
     if (code !== undefined) assert.equal(actual.code, code, actual.stderr);

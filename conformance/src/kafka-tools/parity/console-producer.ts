@@ -92,7 +92,10 @@ export async function compareConsoleProducers(both: BothTools, check: Check): Pr
   await check(`${TOOL} reports keyless records on a compacted topic as Kafka does`, async () => {
     const create = "--create --topic compacted --config cleanup.policy=compact".split(" ");
     assert.equal((await both.runNaru("kafka-topics", create)).code, 0);
-    await both.assertSameOutput(TOOL, ["--topic", "compacted"], { input: "a\nb\n" });
+    await both.assertSameOutput(TOOL, ["--topic", "compacted"], {
+      input: "a\nb\n",
+      logsFailure: true,
+    });
     await both.assertSameOutput(TOOL, ["--topic", "compacted", "--sync"], { input: "a\nb\n" });
   });
 }
