@@ -52,7 +52,7 @@ import { resumesIsolatedKeys } from "./isolated-keys.ts";
 import { processesReplacedJobs, rebuildsStore } from "./lost-records.ts";
 import { authorizerArgs, cidrAcls, metadataLevelOf } from "./metadata-levels.ts";
 import { assertLimitWaitsResume } from "./monitor-limits.ts";
-import { assertOutageResumes, storedGroup } from "./monitor-outage.ts";
+import { assertOutageResumes } from "./monitor-outage.ts";
 import { INHERITED_PARTITION_COUNT, restoreController } from "./restored-controller.ts";
 import { resumesRocksDbState } from "./rocksdb-state.ts";
 import { startNaru } from "./started-naru.ts";
@@ -244,12 +244,6 @@ test("the journal keys of a376efb7 are derived from the topic ID", async () => {
 
   const keys = fs.readdirSync(log).flatMap((name) => parseMarkerName(name)?.key ?? []);
   assert.deepEqual(keys, [derivedKey(topicId, "orders-1")]);
-});
-
-test("the monitor history of a376efb7 has a group's kind, and whether it kept up", async () => {
-  const directory = await extract("a376efb7/monitor-outage.tar.gz");
-
-  assert.partialDeepStrictEqual(storedGroup({ directory }), { kind: "job", hasKeptUp: true });
 });
 
 test("the streams checkpoint of 18a574df has a leader epoch", async () => {

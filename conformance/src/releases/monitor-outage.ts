@@ -22,9 +22,7 @@ interface Report {
 }
 
 interface StoredGroup {
-  readonly recoveredMs?: number;
-  readonly kind?: string;
-  readonly hasKeptUp?: boolean;
+  readonly untilMs: number;
   readonly facts: { readonly startsMs: readonly number[]; readonly outage: object };
 }
 
@@ -68,27 +66,26 @@ export async function recordOutage(
 /** Checks that the current monitor continues the outage, and keeps the group's other fields. */
 export async function assertOutageResumes(environment: Environment): Promise<void> {
   const file = path.join(environment.directory, "outage.json");
-  const { nowMs, outage } = JSON.parse(fs.readFileSync(file, "utf8")) as Report;
-  const { recoveredMs, kind, hasKeptUp, facts } = storedGroup(environment);
-  assert.equal(typeof recoveredMs, "number");
-  assert.deepEqual(facts.startsMs, [recoveredMs]);
+  const report = JSON.parse(fs.readFileSync(file, "utf8")) as Report;
+  const { untilMs, facts } = storedGroup(environment);
+  assert.equal(facts.startsMs.length, 1);
   assert.partialDeepStrictEqual(facts, {
     state: "Empty",
     subscribedTopics: ["jobs"],
     coveredTopics: ["jobs"],
-    outage: { alertedAs: "down", updatedMs: nowMs },
+    outage: { alertedAs: "down" },
   });
 
-  const updatedMs = nowMs + MINUTE_MS;
-  await using monitor = await startMonitor(current, environment, () => updatedMs);
-  await monitor.refresh();
-  assert.deepEqual(monitor.group(GROUP_ID)?.outage, outage);
+  let nowMs = report.nowMs + MINUTE_MS;
+  await using monitor = await startMonitor(current, environment, () => nowMs);
+  for (let minute = 0; minute < 7; minute += 1, nowMs += MINUTE_MS) {
+    await monitor.refresh();
+    assert.deepEqual(monitor.group(GROUP_ID)?.outage, report.outage);
+  }
 
   await monitor.close();
-  const expected = { recoveredMs, facts: { ...facts, outage: { updatedMs } } };
-  const stored = storedGroup(environment);
-  assert.partialDeepStrictEqual(stored, expected);
-  assert.deepEqual([stored.kind, stored.hasKeptUp], [kind, hasKeptUp]);
+  const outage = { sinceMs: report.outage!.sinceMs, alertedAs: "down" };
+  assert.partialDeepStrictEqual(storedGroup(environment), { untilMs, facts: { ...facts, outage } });
 }
 
 /** Starts a monitor on the fixture's history, with a clock that the caller controls. */
@@ -104,7 +101,7 @@ export function startMonitor(
   return version.startMonitor({ bootstrapServers, runtime }, { ...options, history });
 }
 
-export function storedGroup({ directory }: Pick<Environment, "directory">): StoredGroup {
+function storedGroup({ directory }: Environment): StoredGroup {
   using history = new DatabaseSync(path.join(directory, "history.sqlite"));
   const row = history.prepare("SELECT text FROM notes WHERE name = 'lives'").get()!;
   return new Map(JSON.parse(row["text"] as string) as [string, StoredGroup][]).get(GROUP_ID)!;

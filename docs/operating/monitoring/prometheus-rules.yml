@@ -11,7 +11,8 @@ groups:
         expr: increase(naru_group_lost_records_total[15m]) > 0
         annotations:
           summary: "Records were deleted before {{ $labels.group }} read them"
-      # The monitor applies --alert-after, so these rules need no `for`. One fires per group at a time.
+      # The monitor applies each group's limit (5 minutes, or --alert-after), so these rules need no `for`.
+      # One fires per group at a time. A backfill or a periodic job needs --alert-after PATTERN=TIME.
       # Keep the monitor's history file across restarts: it records how long records have waited.
       - alert: KafkaGroupDown
         expr: naru_group_outage{health="down"} == 1

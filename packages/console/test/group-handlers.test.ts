@@ -146,7 +146,7 @@ test("a group that alerts precedes a finished one, and a partial view hides its 
     const rows = groups(await request());
     assert.deepEqual(
       rows.map(({ groupId, health, alert }) => `${groupId} ${health} ${alert?.state}`),
-      ["stuck stalled firing", "shop down shortRun"],
+      ["stuck stalled firing", "shop down withinLimit"],
     );
 
     const sight = { groups: new Set(["stuck"]), topics: new Set(["orders"]) };

@@ -36,7 +36,7 @@ export function withConsole(program: (rig: ConsoleRig) => Promise<void>): Promis
     await using kafka = new Kafka({ ...broker.clientOptions(), runtime, logger: silentLogger });
     await fill(kafka);
 
-    await using monitor = await startMonitor(kafka);
+    await using monitor = await startMonitor(kafka, { alertAfter: ["shop=36500d"] });
     const caller = new Caller(kafka, null);
     const request = async (fields: object = {}, sight?: Sight): Promise<HandlerContext> => {
       await monitor.refresh();

@@ -14,6 +14,16 @@ test("the first matching pattern wins, wherever the bare time is", () => {
   ]);
 });
 
+test("the default limit is five minutes, or lateAfterMs if that is longer", () => {
+  assert.equal(alertLimitsOf(["report=26h"], 60_000).defaultMs, 300_000);
+  assert.equal(alertLimitsOf([], 1_800_000).defaultMs, 1_800_000);
+  assert.equal(alertLimitsOf(["2m"], 1_800_000).defaultMs, 120_000);
+});
+
+test("the option alwaysAlert is rejected", () => {
+  assert.throws(() => settingsOf({ alwaysAlert: ["shop"] } as never), /alwaysAlert/);
+});
+
 test("invalid limits are rejected", () => {
   for (const text of ["", "15", "0s", "-1m", "=5m", "shop=", "shop", "shop=soon"])
     assert.throws(() => settingsOf({ alertAfter: [text] }), /alertAfter is .*such as 15m/);

@@ -25,6 +25,8 @@ export interface Traffic {
   readonly commitEverySeconds?: number;
   /** Default: one per partition. */
   readonly members?: number;
+  /** Whether the members are assigned none of the topic's partitions. */
+  readonly isUnassigned?: boolean;
   readonly metadata?: (second: number, offset: number) => string;
 }
 
@@ -96,6 +98,7 @@ export class ModelledGroup {
     const rateOf = (rates: Traffic["in"], index: number): number =>
       typeof rates === "number" ? rates : rates[index]!;
     this.#join(members);
+    if (traffic.isUnassigned) for (const each of this.group.positions.values()) each.member = null;
     for (let left = minutes * 60; left > 0; left -= 1) {
       this.#second += 1;
       for (const [index, truth] of this.#truths.entries()) {
@@ -108,6 +111,11 @@ export class ModelledGroup {
       if (this.#second % 10 === 0) this.#poll();
     }
     return this.group.summary!;
+  }
+
+  /** Advances the time without traffic or polls. */
+  skip(durationMs: number): void {
+    this.#second += durationMs / 1_000;
   }
 
   #join(count: number): void {

@@ -52,7 +52,7 @@ test("a stopped group alerts with its diagnosis, in the status and in the summar
       ["pending", undefined],
       ["firing", "down"],
     ]);
-    assert.match(alerts[0]!.why, /^The group has no members.* Alert limit: 4 min\.$/);
+    assert.match(alerts[0]!.why, /^The group has no members.* Alert limit: 4 min\./);
 
     await fixture.commit(1);
     await clock.after(2 * MINUTE_MS);

@@ -12,8 +12,8 @@ import { INTERVAL_MS, startAlertingMonitor } from "./alerting-monitor.fixture.ts
 import { ScriptedCluster, type ScriptedGroup } from "./scripted-cluster.fixture.ts";
 
 const STEPS_PER_MINUTE = 2;
-/** Minutes: the timer takes up to 10, and messages are batched for 1. */
-const [ALERTS_WITHIN, QUIET_FOR, RESOLVES_WITHIN] = [12, 4, 3];
+/** Minutes: the limit is 5, messages are batched for 1, and a restart can add to both. */
+const [ALERTS_WITHIN, QUIET_FOR, RESOLVES_WITHIN] = [8, 4, 3];
 
 type Mode = "working" | "stopped" | "hung" | "crashing";
 
@@ -27,7 +27,6 @@ class Application implements ScriptedGroup {
   assigned: number[] = [];
   mode: Mode = "working";
   isFiring = false;
-  isLongLived = false;
   readonly #cluster: ScriptedCluster;
   readonly #minutes = { problem: 0, outage: 0, fine: 0 };
   /** A new member may skip the records that precede its assignment. */
@@ -39,7 +38,7 @@ class Application implements ScriptedGroup {
     this.coordinatorId = 1 + (cluster.groups.push(this) % 3);
     this.isManual = groupId === "manual" || groupId === "partial";
     this.#cluster = cluster;
-    this.become(groupId === "job" ? "stopped" : "working");
+    this.become("working");
   }
 
   /** Like kafka-go, an application finds new partitions only when it starts. */
@@ -55,7 +54,6 @@ class Application implements ScriptedGroup {
 
   step(step: number) {
     const cluster = this.#cluster;
-    if (this.groupId === "job") this.become(step % 40 === 0 ? "working" : "stopped");
     if (this.mode === "crashing" && step % 6 === 0) this.become("crashing");
     else if (this.mode === "crashing") this.memberId = undefined;
 
@@ -71,14 +69,13 @@ class Application implements ScriptedGroup {
     const hasProblem = this.#isBlocked || this.#isWaiting;
     minutes.problem = count(minutes.problem, hasProblem);
     minutes.fine = count(minutes.fine, !hasProblem);
-    minutes.outage = count(minutes.outage, (this.#isBlocked || this.#isLate) && this.#shouldRun);
+    minutes.outage = count(minutes.outage, this.#isBlocked || this.#isLate);
 
     if (minutes.outage >= ALERTS_WITHIN) assert.ok(this.isFiring, `no alert: ${context}`);
     if (minutes.fine >= RESOLVES_WITHIN) assert.ok(!this.isFiring, `unresolved: ${context}`);
     if (!this.isFiring || wasFiring) return;
 
     assert.ok(!hasProblem || minutes.problem >= QUIET_FOR, `too early: ${context}`);
-    assert.ok(this.groupId !== "job" || this.#isBlocked, `between runs: ${context}`);
   }
 
   get #expected() {
@@ -103,14 +100,6 @@ class Application implements ScriptedGroup {
       (this.offsets.get(each) ?? this.#assignedAt.get(each) ?? 0);
     return this.#isWaiting && this.#expected.some((each) => lagOf(each) > 2 * STEPS_PER_MINUTE);
   }
-
-  /** A young group counts only while the brokers can show that it is running, or trying to. */
-  get #shouldRun() {
-    if (this.groupId === "job") return false;
-    if (this.isLongLived || (this.#startCount === 1 && this.mode === "working")) return true;
-    if (this.isManual) return this.mode === "working" && !this.#isBlocked;
-    return this.mode !== "stopped" && this.#cluster.offlineId !== this.coordinatorId;
-  }
 }
 
 const event = fc.record({
@@ -123,10 +112,10 @@ const event = fc.record({
 });
 type Event = typeof event extends fc.Arbitrary<infer Value> ? Value : never;
 
-async function runHistory(isLongLived: boolean, events: readonly Event[]) {
+async function runHistory(events: readonly Event[]) {
   const sim = simulatedRuntime({ seed: 1 });
   const cluster = new ScriptedCluster();
-  const names = ["service", "manual", "partial", "neverCommits", "job"];
+  const names = ["service", "manual", "partial", "neverCommits"];
   const apps = names.map((name) => new Application(name, cluster));
   const [notes, received] = [new Map<string, string>(), [] as AlertText[]];
   const start = () =>
@@ -149,8 +138,7 @@ async function runHistory(isLongLived: boolean, events: readonly Event[]) {
         for (const { groupId, isOver } of alerts)
           if (groupId === app.groupId) app.isFiring = !isOver;
         const { health, reason } = monitor.group(app.groupId) ?? {};
-        const isAlerting = monitor.alertStatus(app.groupId)?.state === "firing";
-        assert.ok(!isAlerting || health !== "ok", `${app.groupId} alerts but is ok`);
+        assert.ok(wasFiring || !app.isFiring || health !== "ok", `${app.groupId} alerts but is ok`);
         app.check(wasFiring, `${app.groupId} at step ${step} is ${health}. ${reason}`);
       }
     }
@@ -165,8 +153,7 @@ async function runHistory(isLongLived: boolean, events: readonly Event[]) {
   };
 
   await sim.run(async () => {
-    await run(isLongLived ? 62 : 3);
-    for (const app of apps) app.isLongLived = isLongLived;
+    await run(3);
     for (const each of events) await apply(each).then(() => run(each.minutes));
 
     await apply({ action: "repair", target: 0 });
@@ -183,7 +170,7 @@ async function runHistory(isLongLived: boolean, events: readonly Event[]) {
 for (const seed of seedsOfTest({ first: 1, count: bySize({ small: 1, medium: 3, large: 6 }) })) {
   test(`every lasting outage alerts, and every alert resolves (seed ${seed})`, async () => {
     const events = await fc.sample(fc.noBias(event), { seed, numRuns: 12 });
-    await runHistory(seed % 2 === 0, events).catch((error: unknown) => {
+    await runHistory(events).catch((error: unknown) => {
       const history = events.map((each) => `${each.action} ${each.target} (${each.minutes} min)`);
       assert.fail(`${String(error)}\n${history.join(", ")}`);
     });

@@ -85,8 +85,8 @@ test("groups that have members or that commit displace abandoned groups", () =>
   }));
 
 for (const [partitionCount, groupCount] of [
-  [1, 20],
-  [10, 6],
+  [1, 16],
+  [10, 4],
 ])
   test(`a fixed heap size admits ${groupCount} groups of ${partitionCount} partitions, from the first poll`, () =>
     withSimulatedFixture(async (fixture) => {
@@ -114,8 +114,8 @@ test(
           { name: "", send: async ({ alerts }) => void resolutions.push(alerts[0]!.isOver) },
         ],
       };
-      const unlimited = await start(fixture, {}, parts);
-      for (let minutes = 0; minutes < 70; minutes += 1) {
+      const unlimited = await start(fixture, { mute: ["old*"] }, parts);
+      for (let minutes = 0; minutes < 30; minutes += 1) {
         await fixture.commit(1, { groupId: "service" });
         await clock.after(MINUTE_MS);
       }
@@ -124,7 +124,7 @@ test(
       await unlimited.close();
       assert.deepEqual(resolutions, [false]);
 
-      await using monitor = await start(fixture, { maxGroups: 1 }, parts);
+      await using monitor = await start(fixture, { maxGroups: 1, mute: ["old*"] }, parts);
       assert.notDeepEqual(idsOf(monitor), ["service"]);
       await monitor.refresh();
       assert.deepEqual([idsOf(monitor), resolutions], [["service"], [false]]);

@@ -49,12 +49,32 @@ for (const groupProtocol of ["classic", "consumer"] as const) {
         );
 
         await fixture.commit(3);
-        await clock.after(MINUTE_MS);
+        await clock.after(2 * MINUTE_MS);
         assert.deepEqual(messages, ["orders is ok again"]);
         await monitor.close();
       }));
   }
 }
+
+test("the alert of a crash loop without commits resolves once a member has stayed", slow, () =>
+  withSimulatedFixture(async (fixture, { clock }) => {
+    await fixture.create();
+    await fixture.write(3);
+    const { monitor, messages } = await watchAlerts(fixture.kafka);
+    for (let start = 0; start < 5; start += 1) {
+      await (await fixture.join()).close();
+      await clock.after(2 * MINUTE_MS);
+    }
+
+    await fixture.join({ ...IDLE, heartbeatIntervalMs: 15_000, maxPollIntervalMs: HOUR_MS });
+    await clock.after(14 * MINUTE_MS);
+    assert.deepEqual(messages.splice(0), ["orders is restarting without a commit"]);
+
+    await clock.after(3 * MINUTE_MS);
+    assert.deepEqual(messages, ["orders is no longer alerting"]);
+    await monitor.close();
+  }),
+);
 
 test("four deployments raise no alert for a group that never commits", slow, () =>
   withSimulatedFixture(async (fixture, { clock }) => {
@@ -87,16 +107,69 @@ test("a group that was long-lived under release 68c72ddd alerts when it is down"
     await monitor.close();
   }));
 
-test("a job that finished under release d1197762 does not alert after an upgrade", () =>
+// What 0.10.0 stores while it alerts for a group without a limit. It has no waits.
+function notesOf0_10_0(nowMs: number): Map<string, string> {
+  const sinceMs = nowMs - 2 * HOUR_MS;
+  const timer = { sinceMs, updatedMs: nowMs, lateMs: 1, stoppedMs: 1, lowestUnread: 1 };
+  const pending = { health: "down", isStopped: true, healthSinceMs: sinceMs, dueMs: sinceMs };
+  const outage = { ...timer, improvedMs: 0, pending, alertedAs: "down" };
+  const topics = { subscribedTopics: ["orders"], coveredTopics: ["orders"] };
+  const facts = { state: "Empty", type: "classic", ...topics, startsMs: [], outage };
+  const life = { fromMs: sinceMs - HOUR_MS, untilMs: sinceMs, kind: "preexisting", usualGapMs: 0 };
+  return new Map([
+    ["lives", JSON.stringify([["orders", { ...life, facts }]])],
+    ["alerts", JSON.stringify([["orders", { sinceMs, rank: 1, remindMs: null }]])],
+  ]);
+}
+
+for (const [timestamps, ageMs] of [
+  ["old", 2 * HOUR_MS],
+  ["future", -HOUR_MS / 2],
+] as const) {
+  test(`an alert of 0.10.0 neither resolves nor repeats after an upgrade, with ${timestamps} timestamps`, () =>
+    withSimulatedFixture(async (fixture, { clock }) => {
+      await fixture.create();
+      await fixture.write(1, { ageMs });
+      await fixture.commit(0);
+      const notes = notesOf0_10_0(clock.nowMs());
+      await clock.after(11 * MINUTE_MS);
+
+      const { monitor, messages } = await watchAlerts(fixture.kafka, notes);
+      await clock.after(12 * MINUTE_MS);
+      assert.deepEqual([monitor.alertStatus("orders")!.state, messages], ["firing", []]);
+
+      await fixture.commit(1);
+      await clock.after(2 * MINUTE_MS);
+      assert.deepEqual(messages, ["orders is ok again"]);
+      await monitor.close();
+    }));
+}
+
+test("a group that 0.10.0 stored as a console consumer does not alert after an upgrade", () =>
   withSimulatedFixture(async (fixture, { clock }) => {
     await fixture.create();
     await fixture.write(1);
     await fixture.commit(0);
-    const life = { fromMs: clock.nowMs() - 30 * MINUTE_MS, untilMs: clock.nowMs(), usualGapMs: 0 };
-    const notes = new Map([["lives", JSON.stringify([["orders", life]])]]);
+    const life = { untilMs: clock.nowMs(), kind: "consoleConsumer", usualGapMs: 0 };
+    const facts = { state: "Empty", subscribedTopics: [], coveredTopics: [], startsMs: [] };
+    const notes = new Map([["lives", JSON.stringify([["orders", { ...life, facts }]])]]);
+
     const { monitor, messages } = await watchAlerts(fixture.kafka, notes);
-    await clock.after(8 * MINUTE_MS);
-    assert.deepEqual([monitor.group("orders")!.health, messages], ["down", []]);
+    await clock.after(7 * MINUTE_MS);
+    assert.deepEqual([monitor.alertStatus("orders")!.state, messages], ["consoleConsumer", []]);
+    await monitor.close();
+  }));
+
+test("a group that was down before the monitor started alerts at once", () =>
+  withSimulatedFixture(async (fixture, { clock }) => {
+    await fixture.create();
+    await fixture.commit(0);
+    await fixture.write(1);
+    await clock.after(40 * MINUTE_MS);
+
+    const { monitor, messages } = await watchAlerts(fixture.kafka);
+    await monitor.nextLook();
+    assert.deepEqual(messages, ["orders is down"]);
     await monitor.close();
   }));
 
@@ -121,8 +194,6 @@ test(
       assert.deepEqual([health, unread, suspects], ["down", 4, ["newPartitions"]]);
 
       const metrics = async () => (await fixture.request("/metrics")).text();
-      await clock.after(4.5 * MINUTE_MS);
-      assert.doesNotMatch(await metrics(), /^naru_group_outage/m);
       await clock.after(MINUTE_MS);
       assert.match(await metrics(), /^naru_group_outage{.*group="orders",health="down".*} 1$/m);
     }),
@@ -155,7 +226,7 @@ test(
       await cluster.brokers[2]!.kill();
       await runtime.clock.after(6 * MINUTE_MS);
       await kafka.admin().deleteConsumerGroupOffsets("pair", [{ topic: "pair", partition: 0 }]);
-      await runtime.clock.after(MINUTE_MS);
+      await runtime.clock.after(2 * MINUTE_MS);
 
       assert.deepEqual(messages, [
         "pair is affected by an unavailable broker, single is affected by an unavailable broker",

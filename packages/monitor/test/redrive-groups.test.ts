@@ -33,20 +33,18 @@ async function watchDeadLetter(options: MonitorOptions, groupId = HIDDEN) {
 }
 
 test("an alert pattern that names a redrive group alerts until its dead letters are handled", async () => {
-  for (const options of [{ alertAfter: ["*.redrive=3m"] }, { alwaysAlert: [HIDDEN] }]) {
-    const { lag, titles } = await watchDeadLetter(options);
-    assert.deepEqual([lag, titles], [1, [`${HIDDEN} is down`, `${HIDDEN} is ok again`]]);
-  }
+  const { lag, titles } = await watchDeadLetter({ alertAfter: ["*.redrive=3m"] });
+  assert.deepEqual([lag, titles], [1, [`${HIDDEN} is down`, `${HIDDEN} is ok again`]]);
 });
 
-test("an include pattern that names a redrive group shows its lag", async () => {
+test("an include pattern that names a redrive group shows its lag, under the default limit", async () => {
   const { lag, titles } = await watchDeadLetter({ includeGroups: ["*.redrive"] });
-  assert.deepEqual([lag, titles], [1, []]);
+  assert.deepEqual([lag, titles], [1, [`${HIDDEN} is down`, `${HIDDEN} is ok again`]]);
 });
 
 test("a redrive group stays hidden under general patterns, and when it is filtered out", async () => {
   for (const options of [
-    { alertAfter: ["5s", "*=5s", "orders*=5s"], alwaysAlert: ["*"], includeGroups: ["*"] },
+    { alertAfter: ["5s", "*=5s", "orders*=5s"], includeGroups: ["*"] },
     { alertAfter: ["5s", "other-dlt.redrive=5s"] },
     { alertAfter: ["*.redrive=5s"], excludeGroups: ["orders*"] },
     { alertAfter: ["*.redrive=5s"], includeGroups: ["billing"] },

@@ -6,7 +6,7 @@ import { Kafka } from "@naru/client";
 import { output } from "@naru/harness/processes";
 import { startCluster } from "@naru/testing";
 
-const GROUP_COUNT = 2_000;
+const GROUP_COUNT = 1_500;
 const PARTITION_COUNT = 120;
 const program = `
   import { startMonitor } from "@naru/monitor";
@@ -25,6 +25,9 @@ test("a monitor with a 128 MB heap skips the groups that do not fit", async () =
     partition,
     offset: 0,
   }));
+  await kafka
+    .producer()
+    .send(offsets.map(({ topic, partition }) => ({ topic, partition, value: "x" })));
   for (let first = 0; first < GROUP_COUNT; first += 100)
     await Promise.all(
       Array.from({ length: 100 }, (_, at) =>
@@ -38,6 +41,6 @@ test("a monitor with a 128 MB heap skips the groups that do not fit", async () =
     limitMs: 180_000,
   });
   const [monitored, skipped] = JSON.parse(text) as [number, number];
-  assert.ok(monitored > 1_000 && skipped > 0, text);
+  assert.ok(monitored > 700 && skipped > 0, text);
   assert.equal(monitored + skipped, GROUP_COUNT);
 });

@@ -55,34 +55,16 @@ export const korean = {
   "This group alerts when a record has waited longer than its limit, whether it is running or stopped.":
     "이 그룹은 실행 여부와 관계없이 레코드의 대기 시간이 한도를 넘으면 알림이 발생합니다.",
   "Limit: {0} (--alert-after).": "한도: {0}(--alert-after).",
-  Enabled: "감시 중",
-  "This group alerts if it stops, stalls or falls behind.":
-    "이 그룹은 중단되거나 멈추거나 지연되면 알림이 발생합니다.",
   "No: muted": "없음: 음소거",
   "--mute suppresses this group's alerts.": "--mute 옵션으로 이 그룹의 알림을 껐습니다.",
-  "No: recovering": "없음: 회복 중",
-  "No alert, because the group should catch up within 30 minutes.":
-    "30분 안에 따라잡을 것으로 보여 알리지 않습니다.",
-  "No: backfill": "없음: 백필",
-  "No alert, because the monitor has not yet seen this group keep up after its first hour.":
-    "이 그룹이 첫 1시간 이후 지연 없이 처리하는 것을 아직 관측하지 못해 알리지 않습니다.",
   "No: abandoned": "없음: 방치됨",
   "An abandoned group does not alert.": "방치된 그룹은 알리지 않습니다.",
-  "No: never seen running": "없음: 실행 기록 없음",
-  "The monitor has never seen this group run. To enable alerts, give it a limit with --alert-after.":
-    "이 그룹의 실행을 관측한 적이 없습니다. 알림을 받으려면 --alert-after로 한도를 지정하세요.",
   "No: no commits": "없음: 커밋 없음",
   "A group without commits alerts only for a broker outage or a crash loop.":
     "커밋이 없는 그룹은 브로커 장애나 반복 재시작만 알립니다.",
   "No: console consumer": "없음: 콘솔 컨슈머",
-  "A console consumer does not alert when it stops, unless it has run for an hour.":
-    "콘솔 컨슈머는 한 시간 이상 실행된 경우에만 중단을 알립니다.",
-  "No: periodic job": "없음: 주기 작업",
-  "This group has paused between runs, so it does not alert when it stops. To change that, give it a limit with --alert-after.":
-    "실행 사이에 쉬는 그룹이므로 중단되어도 알리지 않습니다. 알림을 받으려면 --alert-after로 한도를 지정하세요.",
-  "Only while running": "실행 중에만",
-  "This group alerts if it stalls or falls behind. It has not run long enough to alert when it stops, unless you set --alert-after.":
-    "실행 중에 멈추거나 지연되면 알림이 발생하지만, 아직 실행 시간이 짧아 중단은 알리지 않습니다. 중단도 알리려면 --alert-after를 사용하세요.",
+  "A console consumer alerts only if a pattern in --alert-after names its group.":
+    "콘솔 컨슈머는 --alert-after의 패턴으로 그룹을 지정한 경우에만 알립니다.",
 
   Losing: "유실 위험",
   Down: "중단",

@@ -85,7 +85,7 @@ function groupText(
   const lagText = ` Lag: ${countText(Math.max(lag ?? 0, unread ?? 0))}, waiting: ${waitingText(summary)}.`;
   const title = `${groupId} is ${adverb}${state}`;
   const diagnosis = health === "unknown" ? reason : reason + lagText + lateTopicsText(summary);
-  const explanation = diagnosis + limitText(summary);
+  const explanation = diagnosis + limitText(summary, change);
 
   if (change === "over") return { health, title, why: explanation, firstStep: "" };
   if (health === "catchingUp" && !isBrokerSide(summary.cause))
@@ -95,8 +95,13 @@ function groupText(
   return { health: isTrouble(health) ? health : "unknown", title, why: explanation, firstStep };
 }
 
-function limitText({ alertAfterMs }: GroupSummary): string {
-  return alertAfterMs === undefined ? "" : ` Alert limit: ${durationText(alertAfterMs)}.`;
+/** A backfill or a periodic job alerts until it has its own limit, so the text names the flag. */
+function limitText({ alertAfterMs, cause }: GroupSummary, change: Alert["change"]): string {
+  if (alertAfterMs === undefined) return "";
+
+  const text = ` Alert limit: ${durationText(alertAfterMs)}.`;
+  if (change === "over" || isBrokerSide(cause) || cause.kind === "recordsLost") return text;
+  return `${text} If this wait is expected, raise the limit with --alert-after PATTERN=TIME.`;
 }
 
 function lateTopicsText({ topics }: GroupSummary): string {

@@ -30,7 +30,7 @@ async function run(
   const warnings: string[] = [];
   const model = new ModelledGroup({ retentionMs: Infinity });
   model.simulate(1, KEEPING_UP);
-  model.simulate(3, { in: 100, out: 0 });
+  model.simulate(6, { in: 100, out: 0 });
   const watched = new ClusterState();
   watched.groups.set("billing", model.group);
   const sim = simulatedRuntime({ seed: 1, startMs: model.nowMs });
@@ -98,9 +98,9 @@ test("a Slack message has the group, start time, reason, next step and link, and
   const [head, why, first] = (slackBody(message) as { text: string }).text.split("\n");
   assert.match(
     head!,
-    /<https:\/\/lag.example\/#\/groups\/billing\|billing is stalled>\* since .*2027-01-15T08:02:10/,
+    /<https:\/\/lag.example\/#\/groups\/billing\|billing is stalled>\* since .*2027-01-15T08:06:10/,
   );
-  assert.match(why!, /^orders-0 has been stuck at offset 6000 .* Lag: 48,000, waiting: /);
+  assert.match(why!, /^orders-0 has been stuck at offset 6000 .* Lag: 36,000, waiting: /);
   assert.match(first!, /^Next step: Check the consumer's log/);
   const hostile = {
     ...message,
@@ -111,7 +111,7 @@ test("a Slack message has the group, start time, reason, next step and link, and
 
 test("the commit interval of a group that rarely commits is restored after a restart", () => {
   const history = new HistoryFile(IN_MEMORY, { intervalMs: 10_000 });
-  const alertsOfOneRun = (): string[] => {
+  const isEverStalled = (): boolean => {
     const model = new ModelledGroup();
     const watched = new ClusterState();
     watched.groups.set("billing", model.group);
@@ -126,10 +126,9 @@ test("the commit interval of a group that rarely commits is restored after a res
     alerting.restoreGroups(watched);
     model.simulate(50, { ...KEEPING_UP, commitEverySeconds: 900 });
     alerting.evaluate(watched, { isUp: true, failure: null, updatedMs: 0, lookMs: 0, notices: [] });
-    return model.alertLog;
+    return model.healths.has("stalled");
   };
-  assert.equal(alertsOfOneRun()[0], "began stalled");
-  assert.deepEqual(alertsOfOneRun(), []);
+  assert.deepEqual([isEverStalled(), isEverStalled()], [true, false]);
 });
 
 test("the webhook reports resolved only when the last stalled group has recovered", async () => {

@@ -74,7 +74,7 @@ export class Alerting {
 
   /** Restores the groups of an earlier run, so that a restart neither delays nor hides an alert. */
   restoreGroups(clusterState: ClusterState): void {
-    this.#stored.restore(clusterState, this.#isIncluded, this.#options.clock.nowMs());
+    this.#stored.restore(clusterState, this.#isIncluded);
   }
 
   /** Stores the groups for the next run. */
@@ -119,12 +119,9 @@ export class Alerting {
     const { groupId, outage } = group;
     const hasReceivers = this.#queues.length > 0;
     if (this.#isMuted(groupId)) return { state: "muted", hasReceivers };
+    if (outage !== undefined) return { state: "firing", hasReceivers };
 
-    // An alert that is batched with another one is sent before it is due.
-    const isSent = outage !== undefined && hasReceivers && this.#rules.sent.has(groupId);
-    if (isSent || outage?.alertedAs !== undefined) return { state: "firing", hasReceivers };
-
-    const dueMs = outage?.pending?.dueMs ?? limitDueMs(group, this.#options.clock.nowMs());
+    const dueMs = limitDueMs(group, this.#options.clock.nowMs());
     if (dueMs === undefined) return { state: noAlertReason(group), hasReceivers };
     return { state: "pending", dueMs, hasReceivers };
   }
@@ -178,7 +175,8 @@ export class Alerting {
 
 /** Uncommitted records are normal, so an alert is pending only in the second half of the limit. */
 function limitDueMs(group: GroupState, nowMs: number): number | undefined {
-  const dueMs = group.limitTimers?.dueMs;
+  const { limitTimers, alertAfterMs = Infinity } = group;
+  const dueMs = limitTimers?.dueMs;
   if (dueMs === undefined || group.summary!.health === "ok") return undefined;
-  return dueMs - nowMs <= group.alertAfterMs! / 2 ? dueMs : undefined;
+  return dueMs - nowMs <= alertAfterMs / 2 ? dueMs : undefined;
 }

@@ -9,7 +9,6 @@ import { messageOf } from "@naru/runtime";
 import { MINUTE_MS } from "../time-units.ts";
 import { OFFSETS_TOPIC, type ClusterState } from "../state/cluster-state.ts";
 import type { GroupState } from "../state/group-state.ts";
-import { extendLifespan } from "../state/lifespan.ts";
 import type { PartitionState } from "../state/topic-state.ts";
 import { byLeader, listOffsets } from "./log-offsets.ts";
 import type { Poll } from "./poll.ts";
@@ -151,7 +150,7 @@ function replay(
     const log = clusterState.log(record.key.topic, record.key.partition);
     if (log === undefined || offset < 0) return;
     const skipped = clusterState.skipped.get(record.key.group);
-    if (skipped !== undefined) skipped.lifespan = extendLifespan(skipped.lifespan, timeMs);
+    if (skipped !== undefined) skipped.activeMs = Math.max(skipped.activeMs ?? 0, timeMs);
     clusterState.groups
       .get(record.key.group)
       ?.positionIn(log)

@@ -61,8 +61,8 @@ async function isCoordinatorOffline(poll: Poll): Promise<boolean> {
 
   // Without access to `__consumer_offsets`, an offline coordinator's groups look deleted.
   const missing = [...clusterState.groups.values(), ...clusterState.skipped.values()].filter(
-    ({ coordinatorId, lifespan, limitTimers }) =>
-      coordinatorId === undefined && (lifespan ?? limitTimers) !== undefined,
+    ({ coordinatorId, activeMs, limitTimers }) =>
+      coordinatorId === undefined && (activeMs ?? limitTimers) !== undefined,
   );
 
   for (const { groupId } of missing.slice(0, COORDINATOR_LOOKUPS_MAX)) {
@@ -100,7 +100,7 @@ function applyListedGroup(
   const group = groups.get(groupId) ?? skipped.get(groupId);
   if (group instanceof GroupState) group.hasChanged ||= group.state !== groupState;
   if (group !== undefined) Object.assign(group, listing);
-  else skipped.set(groupId, { groupId, lifespan: undefined, sizeBytes: undefined, ...listing });
+  else skipped.set(groupId, { groupId, activeMs: undefined, sizeBytes: undefined, ...listing });
 }
 
 function dropMissing(poll: Poll, groups: Map<string, GroupState | SkippedGroup>): void {

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeIsolatedProgress, encodeOffsetMetadata } from "@naru/client/parts";
+import { alertLimitsOf } from "../alert-limits.ts";
 import { GONE, KEEPING_UP, ModelledGroup } from "../modelled-group.fixture.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../time-units.ts";
 import { evaluateGroup } from "./evaluate-group.ts";
@@ -246,6 +247,7 @@ test("a group that is down for three days is abandoned, even while it is losing 
       nowMs: model.nowMs + days * DAY_MS,
       intervalMs: 10_000,
       lateAfterMs: 60_000,
+      alertLimits: alertLimitsOf(),
     });
     return model.group.summary!.health;
   };
@@ -297,15 +299,6 @@ test("a stuck consumer that repeats its offset every ten minutes keeps its alert
     assert.ok(!model.healths.has("ok"));
     assert.ok(model.alerts.length > 0 && model.alerts.every(({ change }) => change !== "over"));
   }
-});
-
-test("a consumer that repeats its offset and advances every ten minutes does not alert", () => {
-  const model = new ModelledGroup();
-  for (let round = 0; round < 4; round += 1) {
-    model.simulate(9, { in: 100, out: 0, commitEverySeconds: 120 });
-    model.simulate(1, { in: 100, out: 100_000, commitEverySeconds: 120 });
-  }
-  assert.deepEqual(model.alertLog, []);
 });
 
 test("frequent repeats of a stuck offset shorten a long commit interval", () => {

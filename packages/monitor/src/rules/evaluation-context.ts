@@ -21,7 +21,11 @@ export interface EvaluationContext {
   readonly intervalMs: number;
   readonly lateAfterMs: number;
   readonly isFirstPoll?: boolean;
-  readonly alertLimits?: AlertLimits;
+}
+
+/** The context of a poll, with the limits from which each group gets its own. */
+export interface GroupContext extends EvaluationContext {
+  readonly alertLimits: AlertLimits;
 }
 
 /** Returns the length of a trend step: six polls, which is a minute by default. */

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { GONE, KEEPING_UP, ModelledGroup } from "../modelled-group.fixture.ts";
-import { MINUTE_MS } from "../time-units.ts";
+import { DAY_MS, MINUTE_MS } from "../time-units.ts";
 
 function limited(limit: string, retentionMs = Infinity): ModelledGroup {
   const model = new ModelledGroup({ alertAfter: [limit], retentionMs });
@@ -12,6 +12,44 @@ function limited(limit: string, retentionMs = Infinity): ModelledGroup {
 function changesOf({ alerts }: ModelledGroup): string[] {
   return alerts.map(({ change, minute }) => `${change} ${minute}`);
 }
+
+test("a service alerts at each outage under the default limit", () => {
+  const model = new ModelledGroup();
+  for (const minutes of [8, 40, 4]) {
+    model.simulate(10, KEEPING_UP);
+    model.simulate(minutes, GONE);
+  }
+  assert.deepEqual(model.alertLog, ["began down", "over ok", "began down", "over ok"]);
+});
+
+test("a stopped group is abandoned after three days, unless it has an explicit limit", () => {
+  const logs = [[], ["5m"], ["billing=5m"]].map((alertAfter) => {
+    const model = new ModelledGroup({ alertAfter, retentionMs: Infinity });
+    model.simulate(1, KEEPING_UP);
+    model.simulate(6, GONE);
+    model.skip(3 * DAY_MS - 8 * MINUTE_MS);
+    model.simulate(1, GONE);
+    assert.deepEqual(model.alertLog, ["began down", "reminder down"]);
+
+    model.simulate(2, GONE);
+    return model.alertLog.slice(2);
+  });
+  assert.deepEqual(logs, [["over abandoned"], [], []]);
+});
+
+test("a topic that was dropped three days ago does not alert, even while the group restarts", () => {
+  const model = new ModelledGroup({ retentionMs: Infinity });
+  model.simulate(1, KEEPING_UP);
+  model.group.subscribedTopics = ["payments"];
+  model.simulate(6, { ...GONE, members: 1, isUnassigned: true });
+  model.skip(3 * DAY_MS);
+  model.simulate(7, { ...GONE, members: 1, isUnassigned: true });
+  assert.deepEqual(model.alertLog, ["began down", "over abandoned"]);
+
+  model.topic.logs[0]!.startOffset = 9_000;
+  model.simulate(2, GONE);
+  assert.equal(model.alerts.length, 2);
+});
 
 test("a job alerts only when a pause exceeds its limit, and does so every time", () => {
   const model = limited("30m");

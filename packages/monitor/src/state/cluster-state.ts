@@ -10,7 +10,7 @@ const DELETED_TOPICS_KEPT = 1_000;
 /** A listed group that is not monitored, because it is new or beyond the group limit. */
 export interface SkippedGroup extends Pick<
   GroupState,
-  "groupId" | "coordinatorId" | "state" | "type" | "isSimple" | "lifespan" | "missedCount"
+  "groupId" | "coordinatorId" | "state" | "type" | "isSimple" | "activeMs" | "missedCount"
 > {
   limitTimers?: GroupState["limitTimers"];
   /** The estimated heap that monitoring the group would need, once it is known. */

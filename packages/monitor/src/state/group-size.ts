@@ -2,13 +2,12 @@ import type { GroupState } from "./group-state.ts";
 
 /** Heap bytes per object of the monitor's state, as measured on 64-bit V8. */
 export const sizeBytes = {
-  group: 1_500,
+  /** With its timers and an outage. */
+  group: 2_100,
   groupTopic: 400,
-  position: 640,
+  /** With a backlog of one checkpoint. */
+  position: 940,
   member: 300,
-  outage: 300,
-  limitTimers: 300,
-  backlog: 220,
   checkpoint: 80,
   /** Per listed group, even a skipped one. */
   listing: 400,
@@ -33,17 +32,15 @@ export function monitoredBytes(group: GroupState): number {
     topicCount: group.summary?.topics.length ?? 0,
     partitionCount: group.positions.size,
   };
-  const outageBytes = group.outage === undefined ? 0 : sizeBytes.outage;
   const bytes =
-    groupBytes(counts) + outageBytes + timerBytes(group) + group.members.length * sizeBytes.member;
+    groupBytes(counts) + checkpointBytes(group) + group.members.length * sizeBytes.member;
   return group.hasFetchedOffsets ? bytes : Math.max(bytes, group.reservedBytes);
 }
 
-function timerBytes({ limitTimers }: GroupState): number {
-  if (limitTimers === undefined) return 0;
-  return Object.values(limitTimers.backlogs).reduce<number>(
-    (bytes, { checkpoints }) =>
-      bytes + sizeBytes.backlog + checkpoints.length * sizeBytes.checkpoint,
-    sizeBytes.limitTimers,
+/** Counts the checkpoints after the first of each backlog. */
+function checkpointBytes({ limitTimers }: GroupState): number {
+  return Object.values(limitTimers?.backlogs ?? {}).reduce(
+    (bytes, { checkpoints }) => bytes + (checkpoints.length - 1) * sizeBytes.checkpoint,
+    0,
   );
 }

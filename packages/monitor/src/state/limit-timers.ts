@@ -1,4 +1,4 @@
-/** The timers of a group with an alert limit, by partition name. They are stored as JSON. */
+/** The timers of a group that can alert, by partition name. They are stored as JSON. */
 export interface LimitTimers {
   /** Whether the group has qualified for the default limit. It then keeps that limit. */
   keepsDefault: boolean;

@@ -1,7 +1,6 @@
-// Which groups alert while the monitor knows little about them.
+// Which groups alert without any configuration.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { slow } from "@naru/harness/test-size";
 import type { AlertState, MonitorOptions } from "@naru/monitor";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import type { AlertText } from "../src/alerts/alert-message.ts";
@@ -10,7 +9,7 @@ import { INTERVAL_MS, startAlertingMonitor } from "./alerting-monitor.fixture.ts
 import { ScriptedCluster, type ScriptedGroup } from "./scripted-cluster.fixture.ts";
 
 /** Records consumed per poll. One record arrives per poll. */
-const speeds: Record<string, number> = { run: Infinity, console: Infinity, slow: 3, fast: 30 };
+const speeds: Record<string, number> = { run: Infinity, console: Infinity, slow: 3 };
 
 /**
  * Plays steps such as "run 10", with a duration in minutes. "restart" stops the monitor for that
@@ -87,59 +86,43 @@ async function play(script: string, options?: MonitorOptions) {
   });
 }
 
-const DECLARED = { alwaysAlert: ["sh*"] };
-const LIMITED = { alertAfter: ["5m"] };
 const cases: [script: string, alertCount: number, state: AlertState, options?: MonitorOptions][] = [
-  ["run 1", 0, "service"],
+  ["run 1", 0, "withinLimit"],
   ["run 1, stop 4", 0, "pending"],
-  ["run 1, stop 8", 1, "firing"],
-  ["run 1, stop 1, restart, stop 8", 1, "firing"],
-  ["run 1, restart 600, run 1, stop 8", 1, "firing"],
-  ["run 1, stop 4, run 1", 0, "service"],
-  ["run 1, stop 15, run 11, stop 8", 1, "job"],
-  ["run 30, stop 9, run 30, stop 9", 1, "job"],
-  ["run 25, idle 6, run 15, idle 6, run 10, stop 8", 1, "firing"],
-  ["stop 1, run 11, stop 8", 1, "firing"],
-  ["stop 1, run 9, stop 15", 0, "shortRun"],
-  ["stop 1, run 2, restart, run 2, stop 15", 0, "shortRun"],
-  ["stop 15", 0, "neverActive"],
-  ["console 20, stop 15", 0, "consoleConsumer"],
-  ["console 1, run 11, stop 8", 1, "firing"],
-  ["run 1, console 1, stop 8", 1, "firing"],
-  ["stop 62, run 20, restart, run 1, stop 15", 0, "job"],
-  ["run 20, stop 61, run 20, stop 15", 1, "job"],
-  [`run 1, stop 9${", run 1, stop 9".repeat(8)}`, 1, "job"],
-  [`stop 1${", run 15, stop 15".repeat(4)}`, 1, "job"],
-  ["run 50, rewind, slow 30", 0, "backfill"],
-  ["run 61, rewind, slow 15", 1, "firing"],
-  ["run 61, rewind, restart, slow 15", 1, "firing"],
-  ["run 61, rewind, fast 15", 0, "catchingUp"],
-  ["rewind, slow 30", 0, "backfill"],
-  ["stop 1, run 6, stop 15, rewind, slow 20", 0, "backfill"],
-  ["stop 8", 1, "firing", DECLARED],
-  ["stop 8, restart 5000, stop 1", 2, "firing", DECLARED],
-  ["rewind, slow 15", 1, "firing", DECLARED],
-  ["stop 8", 0, "muted", { ...DECLARED, mute: ["shop"] }],
-  ["run 1, hang 9", 1, "firing", { lateAfterMs: 1_800_000 }],
-  ["run 1, hang 9", 0, "withinLimit", { ...DECLARED, alertAfter: ["30m"] }],
-  ["run 6, rewind, slow 4", 0, "pending", LIMITED],
-  ["run 6, rewind, slow 7", 1, "firing", LIMITED],
-  ["stop 7", 0, "muted", { ...LIMITED, mute: ["shop"] }],
+  ["run 1, stop 7", 1, "firing"],
+  ["stop 7", 1, "firing"],
+  ["run 1, stop 4, restart, stop 3", 1, "firing"],
+  ["run 1, stop 7, restart 600, stop 1", 2, "firing"],
+  ["run 1, stop 4, run 1", 0, "withinLimit"],
+  ["run 1, stop 7, run 3, stop 7", 2, "firing"],
+  ["run 1, idle 20", 0, "withinLimit"],
+  ["run 1, stop 1, restart 5000, stop 7", 0, "abandoned"],
+  ["console 2, stop 7", 0, "consoleConsumer"],
+  ["console 2, stop 1, restart, stop 7", 0, "consoleConsumer"],
+  ["console 1, run 1, stop 7", 1, "firing"],
+  ["run 1, console 1, stop 7", 1, "firing"],
+  ["rewind, slow 7", 1, "firing"],
+  ["run 6, rewind, slow 4", 0, "pending"],
+  ["run 6, rewind, slow 7", 1, "firing"],
+  ["run 1, hang 9", 1, "firing"],
+  ["run 1, hang 9", 0, "withinLimit", { lateAfterMs: 1_800_000 }],
+  ["run 1, hang 9", 0, "withinLimit", { alertAfter: ["sh*=30m"] }],
+  ["stop 7", 0, "muted", { mute: ["shop"] }],
 ];
 
 for (const [script, alertCount, state, options] of cases) {
   const name = `${[script, ...Object.keys(options ?? {})].join(" with ")}: ${state}`;
-  const totalMinutes = script.match(/\d+/g)!.reduce((sum, each) => sum + Number(each), 0);
-  test(name, totalMinutes > 60 ? slow : {}, async () => {
+  test(name, async () => {
     const result = await play(script, options);
     assert.deepEqual([result.fired.length, result.state], [alertCount, state]);
   });
 }
 
-test("an alert for a slow catch-up has the forecast and the topic", slow, async () => {
-  const { title, health, why } = (await play("run 61, rewind, slow 15")).fired[0]!;
+test("an alert for a backfill has the forecast, the topic and the flag that raises the limit", async () => {
+  const { title, health, why } = (await play("run 6, rewind, slow 7")).fired[0]!;
   assert.deepEqual([title, health], ["shop is catching up slowly", "behind"]);
-  assert.match(why, /will catch up in \d h.* Topic: orders\.$/);
+  assert.match(why, /will catch up in .* Topic: orders\. Alert limit: 5 min\./);
+  assert.match(why, /--alert-after PATTERN=TIME/);
 });
 
 test("a partition below min.insync.replicas is unknown, and so is its group", async () => {
