@@ -11,10 +11,10 @@ const stored = { subject: "orders", version: 12, id: 345, schema };
 
 function checked(isCompatible: boolean): object {
   return {
+    [`GET ${SUBJECT}/versions?deleted=false`]: [12],
     [`POST /compatibility${SUBJECT}/versions?verbose=true&normalize=false`]: {
       is_compatible: isCompatible,
     },
-    [`GET ${SUBJECT}/versions?deleted=false`]: [12],
   };
 }
 

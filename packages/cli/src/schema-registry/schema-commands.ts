@@ -104,10 +104,15 @@ export async function checkSchema(
   const { subject, file } = options;
   const definition = await readSchema(options, services);
   const client = await connect(options, services);
-  const { isCompatible, messages } = await client.checkCompatibility(subject, definition);
   // A registry reports any valid schema as compatible with a subject that has no versions.
   const subjectExists = await hasSubject(client, subject);
+  if (!subjectExists && !options.allowNewSubject)
+    throw new Error(
+      `Subject ${subject} does not exist, so ${file} was not checked. ` +
+        "Run 'naru schema list' to see the subjects, or pass --allow-new-subject for a first version.",
+    );
 
+  const { isCompatible, messages } = await client.checkCompatibility(subject, definition);
   if (options.json) io.out(JSON.stringify({ subject, subjectExists, isCompatible, messages }));
   else {
     const verb = isCompatible ? "is" : "is not";
@@ -119,7 +124,7 @@ export async function checkSchema(
     for (const message of messages) io.out(`  ${message}`);
   }
 
-  return isCompatible && (subjectExists || !options.requireSubject) ? 0 : 1;
+  return isCompatible ? 0 : 1;
 }
 
 /** Runs `schema delete`. */

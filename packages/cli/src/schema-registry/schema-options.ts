@@ -149,20 +149,22 @@ export const registerDeclaration = {
 export const checkDeclaration = {
   name: "schema check",
   summary: "Check a schema's compatibility without registering it.",
-  details: "Exits with code 1 if the schema is invalid or incompatible.",
+  details:
+    "Exits with code 1 if the schema is invalid or incompatible, or the subject does not exist.",
   arguments: [subject, file],
   options: [
     {
-      name: "require-subject",
+      name: "allow-new-subject",
       kind: "switch",
-      doc: "Also exit with code 1 if the subject does not exist.",
+      doc: "If the subject does not exist, check only that the schema is valid as its first version.",
     },
     ...schemaFileOptions,
   ],
   examples: [
+    { line: "naru schema check orders-value order.avsc", doc: "Check a change in CI." },
     {
-      line: "naru schema check orders-value order.avsc --require-subject",
-      doc: "Check a change in CI.",
+      line: "naru schema check refunds-value refund.avsc --allow-new-subject",
+      doc: "Check a schema that may not be registered yet.",
     },
   ],
 } as const satisfies CommandDeclaration;
