@@ -184,10 +184,6 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "`naru produce` sent the timestamps of its input, but the topic stores its own append time.",
     "Write to a topic with `message.timestamp.type=CreateTime`.",
   ],
-  NARU_UNKNOWN_FIELD: [
-    "`naru produce` dropped a field that the schema does not have.",
-    "Correct the input or the schema, or use `--strict`.",
-  ],
   NARU_UNSUPPORTED_OPENTELEMETRY: [
     "The installed `@opentelemetry/api` has no metrics API.",
     "Install version 1.4 or later.",

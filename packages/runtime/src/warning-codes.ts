@@ -59,7 +59,6 @@ export const warningCodes = {
   NARU_STREAMS_KEY_MISMATCH: {},
   NARU_STREAMS_TOPIC_NOT_COMPACTED: {},
   NARU_TIMESTAMPS_REPLACED: { oncePer: "command" },
-  NARU_UNKNOWN_FIELD: { oncePer: "command and field" },
   NARU_UNSUPPORTED_OPENTELEMETRY: { oncePer: "process" },
 } as const satisfies Record<`NARU_${string}`, RepeatRule>;
 

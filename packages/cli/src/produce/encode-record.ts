@@ -1,8 +1,6 @@
 import type { KafkaOptions, Payload, ProducerRecord } from "@naru/client";
 import { decodeText } from "@naru/config";
-import { advise } from "@naru/runtime";
 import { loadJsonText, RestClient, schemaHeaderName } from "@naru/schema-registry/tools";
-import type { Io } from "../io.ts";
 import { registryConnection } from "../schema-registry/registry-connection.ts";
 import { lineError } from "./json-input.ts";
 import { STANDARD_INPUT } from "./lines.ts";
@@ -17,38 +15,18 @@ export type RecordEncoder = (
 export async function recordEncoder(
   options: ProduceOptions,
   settings: KafkaOptions,
-  io: Io,
 ): Promise<RecordEncoder> {
-  const { strict, schemaRegistry, keySchema, keySeparator, inputFormat } = options;
+  const { schemaRegistry, keySchema, keySeparator, inputFormat } = options;
   if (keySchema !== undefined && keySeparator === undefined && inputFormat !== "json")
     throw new Error("--key-schema requires --key-separator.");
 
-  let currentLine = 0;
-  const adviceContext = { logger: { warn: (line: string) => io.err(line) } };
-  const onUnknownField = (name: string, part: string): void => {
-    const problem = `the ${part} schema has no field ${name}`;
-    if (strict) throw new TypeError(`${problem} (--strict)`);
-
-    advise(
-      adviceContext,
-      "NARU_UNKNOWN_FIELD",
-      `Warning: line ${currentLine}: ${problem}. The field is dropped from every line. Use --strict to reject it.`,
-      { subject: problem },
-    );
-  };
-
   const schemas = schemasOf(options);
   const registryClient = new RestClient(registryConnection(schemaRegistry, settings));
-  const encode = (await loadJsonText()).jsonRecordEncoder(registryClient, {
-    schemas,
-    isStrict: strict,
-    onUnknownField,
-  });
+  const encode = (await loadJsonText()).jsonRecordEncoder(registryClient, schemas);
 
   return async (record, lineNumber) => {
     if (record.key === undefined && record.value !== null && textOf(record.value).trim() === "")
       return undefined;
-    currentLine = lineNumber;
     try {
       // The encoder would replace invalid bytes.
       for (const [part, schema] of Object.entries(schemas)) {

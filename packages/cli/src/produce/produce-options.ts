@@ -124,11 +124,6 @@ export const produceDeclaration = {
     },
     { name: "key-schema", kind: "text", value: "SCHEMA", doc: "Like --value-schema, for keys." },
     {
-      name: "strict",
-      kind: "switch",
-      doc: "Reject a line with a field that its schema does not declare. By default, Avro drops the field with a warning.",
-    },
-    {
       name: "schema-registry",
       kind: "text",
       value: "URL",

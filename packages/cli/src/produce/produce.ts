@@ -51,7 +51,7 @@ export async function produce(
   const progress = new Progress(io, clock, "Wrote");
 
   const failure = await withCluster(services, options, async (cluster, settings) => {
-    const encode = await encoderFor(options, settings, io);
+    const encode = await encoderFor(options, settings);
     const producer = new Producer(cluster, producerOptions(options, settings.producer));
     const isCopy = options.inputFormat === "json";
     const sender = new RecordSender(producer, { progress, warnings, clock, stop, isCopy });
@@ -177,12 +177,10 @@ function failureMessage(
 async function encoderFor(
   options: ProduceOptions,
   settings: KafkaOptions,
-  io: Io,
 ): Promise<RecordEncoder | undefined> {
   const { key, value } = schemasOf(options);
   if ((key ?? value) !== undefined)
-    return (await import("./encode-record.ts")).recordEncoder(options, settings, io);
-  if (options.strict) throw new Error("--strict requires --value-schema or --key-schema.");
+    return (await import("./encode-record.ts")).recordEncoder(options, settings);
   return undefined;
 }
 

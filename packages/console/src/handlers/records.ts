@@ -57,13 +57,7 @@ async function withSchemas(call: HandlerContext, draft: ProducerRecord): Promise
   const schemas = await topicSubjects(call);
   if (Object.keys(schemas).length === 0) return draft;
 
-  const encode = (await loadJsonText()).jsonRecordEncoder(call.registry!.rest, {
-    schemas,
-    isStrict: false,
-    onUnknownField(name) {
-      throw new TypeError(`the schema has no field ${name}`);
-    },
-  });
+  const encode = (await loadJsonText()).jsonRecordEncoder(call.registry!.rest, schemas);
   return encode(draft);
 }
 

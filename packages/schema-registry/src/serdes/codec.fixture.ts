@@ -15,7 +15,6 @@ export interface CodecRig {
   readonly writeFrom: (own: SchemaInput, value: unknown) => string;
   readonly read: (hex: string, reader?: SchemaInput) => unknown;
   readonly writeJson: (text: string) => string;
-  readonly unknownFields: (json: unknown, options?: { isStrict: boolean }) => string[];
   readonly readJson: (hex: string) => string;
 }
 
@@ -47,12 +46,6 @@ export function codecRig(
     writeJson(text) {
       const { encode, parseJson, messageIndexes } = encoder();
       return encode(parseJson(text), writeSchemaId(1, messageIndexes)).toString("hex", 5);
-    },
-    unknownFields(json, { isStrict } = { isStrict: false }) {
-      const names: string[] = [];
-      const onUnknownField = (name: string): void => void names.push(name);
-      encoder().parseJson(JSON.stringify(json), { isStrict, onUnknownField });
-      return names;
     },
     readJson: (hex) => jsonTextDecoder(writer)(bytesOf(hex), undefined),
   };

@@ -9,16 +9,8 @@ export interface Encoder {
   readonly messageIndexes?: readonly number[];
   /** Returns the prefix followed by the payload. Throws an error that names the invalid field. */
   readonly encode: (value: unknown, prefix: Buffer) => Buffer;
-  /** Converts JSON text to a value for `encode`. */
-  readonly parseJson: (text: string, check?: FieldCheck) => unknown;
-}
-
-/** Reports the fields of JSON text that the schema does not declare. Protobuf always throws. */
-export interface FieldCheck {
-  /** Receives each field that Avro would drop. `*` stands for an array index or a map key. */
-  readonly onUnknownField: (name: string) => void;
-  /** Also reports the undeclared properties that a JSON Schema allows by default. */
-  readonly isStrict: boolean;
+  /** Converts JSON text to a value for `encode`. Throws if `encode` would drop a field. */
+  readonly parseJson: (text: string) => unknown;
 }
 
 /** Deserializes a key or value, which starts with a prefix unless there is a schema header. */

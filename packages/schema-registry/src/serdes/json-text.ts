@@ -4,7 +4,7 @@ import { SchemaLookups } from "../client/schema-lookups.ts";
 import type { SchemaSource } from "../client/schema-source.ts";
 import { avroDecoder, avroFormat } from "./avro/avro-codec.ts";
 import { jsonOf } from "./avro/avro-json.ts";
-import type { Decode, Encoder, FieldCheck } from "./codec.ts";
+import type { Decode, Encoder } from "./codec.ts";
 import { jsonFormat, jsonPayload } from "./json/json-codec.ts";
 import { protobufFormat, protobufJsonDecoder } from "./protobuf/protobuf-codec.ts";
 import { serdeOf } from "./registry-serde.ts";
@@ -24,7 +24,6 @@ export function jsonTextDecoder(writer: SchemaSource, settings?: SerdeSettings):
 export function jsonTextSerde(
   rest: RestClient,
   { message, ...options }: Omit<ProtobufOptions, "schema" | "references"> = {},
-  check?: FieldCheck,
 ): Serde<string> {
   const settings = serdeSettings(rest.settings, options);
   const formats = { AVRO: avroFormat, JSON: jsonFormat, PROTOBUF: protobufFormat(message) };
@@ -34,7 +33,7 @@ export function jsonTextSerde(
     const inner = formats[schema.type].codec(undefined, settings).encoder(schema);
     return {
       ...inner,
-      encode: (text, prefix) => inner.encode(inner.parseJson(text as string, check), prefix),
+      encode: (text, prefix) => inner.encode(inner.parseJson(text as string), prefix),
     };
   };
   const codec = { encoder, decoder: (writer: SchemaSource) => jsonTextDecoder(writer, settings) };
@@ -43,25 +42,17 @@ export function jsonTextSerde(
 
 type Part = "key" | "value";
 
-/** The schemas of a record, and the handling of fields that they do not declare. */
-export interface JsonRecordOptions extends Pick<FieldCheck, "isStrict"> {
-  /** "latest", a subject or a schema ID, with an optional `#Message`. Undefined means no schema. */
-  readonly schemas: Readonly<Partial<Record<Part, string | undefined>>>;
-  /** Throws to reject the record. */
-  readonly onUnknownField: (name: string, part: Part) => void;
-}
+/** "latest", a subject or a schema ID, with an optional `#Message`. Undefined means no schema. */
+type RecordSchemas = Readonly<Partial<Record<Part, string | undefined>>>;
 
 /** Returns a function that serializes a record's JSON key and value with registered schemas. */
 export function jsonRecordEncoder(
   rest: RestClient,
-  { schemas, isStrict, onUnknownField }: JsonRecordOptions,
+  schemas: RecordSchemas,
 ): (record: ProducerRecord) => Promise<ProducerRecord> {
   const serdeFor = (part: Part): Serde<string> | undefined => {
-    const check = { isStrict, onUnknownField: (name: string) => onUnknownField(name, part) };
     const schema = schemas[part];
-    return schema === undefined
-      ? undefined
-      : jsonTextSerde(rest, parseSchemaSelector(schema), check);
+    return schema === undefined ? undefined : jsonTextSerde(rest, parseSchemaSelector(schema));
   };
   const serdes = { key: serdeFor("key"), value: serdeFor("value") };
 

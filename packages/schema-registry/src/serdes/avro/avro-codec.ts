@@ -79,7 +79,7 @@ function avroEncoder({ root, rootName }: AvroParser, localType: AvroType): Encod
   const { Output, idle } = root.kind === "bytes" ? pools.raw : pools.standard;
   return {
     recordName: rootName,
-    parseJson: (text, check) => fromJson(root, parseExact(text), check),
+    parseJson: (text) => fromJson(root, parseExact(text)),
     encode(value, prefix) {
       const output = idle.pop() ?? new Output();
       output.fixed(prefix);

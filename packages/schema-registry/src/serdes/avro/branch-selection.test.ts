@@ -149,24 +149,24 @@ test("JSON selects the record that fits after its strings are converted", () => 
   const counted = record("shop.Counted", { id: "string", count: "long" });
   const voided = record("shop.Voided", { id: "string", count: "double", reason: "string" });
   const { writeJson, read } = codecRig(avroFormat, [cancelled, voided, counted]);
-  for (const extra of ["", ', "row": 7'])
-    assert.deepEqual(read(writeJson(`{"id": "1", "count": "2"${extra}}`)), {
-      $type: "shop.Counted",
-      id: "1",
-      count: 2n,
-    });
+  assert.deepEqual(read(writeJson('{"id": "1", "count": "2"}')), {
+    $type: "shop.Counted",
+    id: "1",
+    count: 2n,
+  });
+  assert.throws(() => writeJson('{"id": "1", "count": "2", "row": 7}'), /no field row/);
 });
 
-test("JSON is converted inside a branch that it fits only by dropping nested properties", () => {
+test("JSON is converted inside the nested branch that keeps all of its properties", () => {
   const counted = record("shop.Counted", { id: "string", count: "long" });
   const arrayOf = (items: object) => ({ type: "array", items });
   const json = { id: "1", count: "2" };
 
   const optional = codecRig(avroFormat, ["null", record("R", { event: [cancelled, counted] })]);
-  for (const extra of [{}, { row: 7 }])
-    assert.deepEqual(optional.read(optional.writeJson(JSON.stringify({ event: json, ...extra }))), {
-      event: { $type: "shop.Counted", id: "1", count: 2n },
-    });
+  assert.deepEqual(optional.read(optional.writeJson(JSON.stringify({ event: json }))), {
+    event: { $type: "shop.Counted", id: "1", count: 2n },
+  });
+  assert.throws(() => optional.writeJson(JSON.stringify({ event: json, row: 7 })), /no field row/);
 
   const { writeJson, read } = codecRig(avroFormat, [
     record("A", { data: arrayOf(cancelled) }),
@@ -181,8 +181,8 @@ test("JSON is converted inside a branch that it fits only by dropping nested pro
 test("a JSON string stays a string if an equally close record accepts it", () => {
   const schema = [record("A", { code: "long" }), record("B", { code: "string" })];
   const { writeJson, read } = codecRig(avroFormat, schema);
-  for (const extra of ["", ', "row": 7'])
-    assert.deepEqual(read(writeJson(`{"code": "2"${extra}}`)), { $type: "B", code: "2" });
+  assert.deepEqual(read(writeJson('{"code": "2"}')), { $type: "B", code: "2" });
+  assert.throws(() => writeJson('{"code": "2", "row": 7}'), /no field row/);
 });
 
 test("an array in a union drops the extra properties of its elements", () => {

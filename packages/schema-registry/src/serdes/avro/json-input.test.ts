@@ -35,7 +35,7 @@ test("a union wrapper selects its branch", () => {
 test("plain JSON that resembles a wrapper keeps its meaning", () => {
   assert.equal(write(["int", record("R", { int: "int" })], { int: 1 }), "0202");
   const tagged = record("R", { tags: ["null", strings] });
-  assert.equal(write(tagged, { tags: { map: "a" }, typo: 1 }), "0202066d6170026100");
+  assert.equal(write(tagged, { tags: { map: "a" } }), "0202066d6170026100");
 });
 
 test("bytes and decimals follow the encoding of the document's unions", () => {
@@ -48,8 +48,8 @@ test("bytes and decimals follow the encoding of the document's unions", () => {
   assert.throws(() => write(schema, { ...wrapped, data: "서울" }), /expected bytes/);
 });
 
-test("unknown fields are reported at every depth", () => {
-  const { unknownFields } = codecRig(
+test("an unknown field is rejected at every depth", () => {
+  const { writeJson } = codecRig(
     avroFormat,
     record("R", {
       home: ["null", address],
@@ -59,12 +59,21 @@ test("unknown fields are reported at every depth", () => {
   );
   const typo = { ctiy: "a" };
 
-  assert.deepEqual(
-    unknownFields({ hmoe: null, home: typo, past: [{}, typo], named: { a: typo } }),
-    ["hmoe", "home.ctiy", "past.*.ctiy", "named.*.ctiy"],
+  const write = (json: object): string =>
+    writeJson(JSON.stringify({ home: null, past: [], named: {}, ...json }));
+
+  for (const [json, name] of [
+    [{ hmoe: null }, "hmoe"],
+    [{ home: typo }, "home.ctiy"],
+    [{ home: { "shop.Address": typo } }, "home.ctiy"],
+    [{ past: [{ city: "a" }, typo] }, "past[1].ctiy"],
+    [{ named: { a: typo } }, "named.a.ctiy"],
+  ] as const)
+    assert.throws(() => write(json), { message: `the schema has no field ${name}` });
+  assert.equal(
+    write({ home: { $type: "shop.Address", city: "a" } }),
+    write({ home: { city: "a" } }),
   );
-  assert.deepEqual(unknownFields({ home: { "shop.Address": typo } }), ["home.ctiy"]);
-  assert.deepEqual(unknownFields({ home: { $type: "shop.Address", city: "a" } }), []);
 });
 
 test("an ISO timestamp is written exactly, or rejected", () => {

@@ -8,7 +8,7 @@
 // A document is plain unless it has a union wrapper that is not also a valid plain value.
 // Not detected: Avro's encoding of bytes in a document without such a wrapper.
 import type { AvroType } from "../../formats/avro/avro-type.ts";
-import { fieldName, isRecord, type FieldCheck } from "../codec.ts";
+import { fieldName, isRecord } from "../codec.ts";
 import {
   BranchValue,
   candidatesFor,
@@ -24,10 +24,13 @@ type Union = Extract<AvroType, { kind: "union" }>;
 
 const EXACT_FIT = { isExact: true };
 
-/** Converts parsed JSON to a value. An invalid part is unchanged, and fails when written. */
-export function fromJson(type: AvroType, json: unknown, check?: FieldCheck): unknown {
+/**
+ * Converts parsed JSON to a value. Throws for an undeclared field, which the writer would drop.
+ * Any other invalid part is unchanged, and fails when written.
+ */
+export function fromJson(type: AvroType, json: unknown): unknown {
   const value = convert(type, json, hasWrapper(type, json) ? "avro" : "plain");
-  if (check !== undefined) reportUnknownFields(type, value, [], check);
+  rejectUnknownFields(type, value, []);
   return value;
 }
 
@@ -114,24 +117,17 @@ function fromByteString(type: AvroType, text: string): unknown {
   return conversionOf(type)?.read(bytes as never) ?? bytes;
 }
 
-function reportUnknownFields(
-  type: AvroType,
-  value: unknown,
-  path: readonly string[],
-  check: FieldCheck,
-): void {
-  if (value instanceof BranchValue)
-    return reportUnknownFields(value.branch, value.value, path, check);
+function rejectUnknownFields(type: AvroType, value: unknown, path: readonly string[]): void {
+  if (value instanceof BranchValue) return rejectUnknownFields(value.branch, value.value, path);
   const selectedType = type.kind === "union" ? selectBranch(type.branches, value) : type;
   if (selectedType === undefined || !hasMembers(selectedType, value)) return;
 
   for (const key of Object.keys(value)) {
     const inner = memberType(selectedType, key);
-    const step = selectedType.kind === "record" ? key : "*";
-    if (inner === undefined) {
-      if (key !== "$type") check.onUnknownField(fieldName([...path, key]));
-    } else if (typeof value[key] === "object")
-      reportUnknownFields(inner, value[key], [...path, step], check);
+    if (inner === undefined && key !== "$type")
+      throw new TypeError(`the schema has no field ${fieldName([...path, key])}`);
+    if (inner !== undefined && typeof value[key] === "object")
+      rejectUnknownFields(inner, value[key], [...path, key]);
   }
 }
 

@@ -12,7 +12,6 @@ import type { SerdeFormat } from "../registry-serde.ts";
 import { schemaIdEnd } from "../wire-format.ts";
 import { jsonValidator, type Validate } from "./json-validator.ts";
 import { SchemaBundle, type BundleOptions } from "./schema-bundle.ts";
-import { undeclaredProperties } from "./undeclared-properties.ts";
 
 /** A deeper value may be circular, which `JSON.stringify` reports. */
 const COPY_DEPTH_MAX = 64;
@@ -86,19 +85,11 @@ function readerValidator(reader: SchemaDocuments, writerValidator: () => Validat
 
 function encoder(documents: SchemaDocuments, validate: Validate | undefined): Encoder {
   const { root } = documents;
-  let bundle: SchemaBundle | undefined;
   const title = root instanceof Map ? root.get("title") : undefined;
 
   return {
     recordName: typeof title === "string" ? title : undefined,
-    parseJson(text, fields) {
-      const value = parseExact(text);
-      if (fields?.isStrict) {
-        bundle ??= new SchemaBundle(documents);
-        for (const name of undeclaredProperties(bundle, value)) fields.onUnknownField(name);
-      }
-      return value;
-    },
+    parseJson: parseExact,
     encode(value, prefix) {
       const copy = validate && plainCopy(value, 0);
       const text = stringify(copy ?? value);

@@ -105,7 +105,7 @@ function problemOf(errors: readonly ErrorObject[]): string {
  * Patterns written for Java may start with flags, or have escapes such as `\_` that Unicode mode
  * rejects. A pattern that JavaScript cannot compile fails only the values that need it.
  */
-export function lenientRegExp(pattern: string): Pick<RegExp, "test"> & { toString(): string } {
+function lenientRegExp(pattern: string): Pick<RegExp, "test"> & { toString(): string } {
   const [prefix = "", flags = ""] = /^\(\?([ims]+)\)/.exec(pattern) ?? [];
   for (const mode of ["u", ""]) {
     try {
