@@ -61,7 +61,8 @@ class AvroGenerator {
     const sample = [null, true, 1, 2 ** 40, 0.5, 1e-7, "\u00ff", 'a"\n'][primitives.indexOf(label)];
     const annotated = {
       type: label,
-      logicalType: this.#pick(random, [undefined, "date", "timestamp-millis"]),
+      // Apache Avro accepts a change between two logical types, which Naru rejects.
+      logicalType: this.#pick(random, [undefined, "custom", "timestamp-millis"]),
     };
     return { label, sample, type: sample !== undefined && random.chance(0.2) ? annotated : label };
   }

@@ -2,13 +2,14 @@ import type { SchemaSource } from "../client/schema-source.ts";
 import { parseAvro } from "../formats/avro/avro-parser.ts";
 import { AvroPrinter } from "../formats/avro/avro-printer.ts";
 import {
+  logicalTypeOf,
   simpleNameOf,
   type AvroField,
   type AvroType,
   type NamedType,
 } from "../formats/avro/avro-type.ts";
 import type { AvroInference } from "../serdes/avro/avro-inference.ts";
-import { conversionOf, logicalTypeOf } from "../serdes/avro/logical-types.ts";
+import { conversionOf } from "../serdes/avro/logical-types.ts";
 import { hasSeveralRecords } from "../serdes/avro/type-matching.ts";
 import { arrayType, objectType, unionType, type Declarations, type Side } from "./declarations.ts";
 

@@ -68,6 +68,31 @@ registryTest("schemas that an earlier release normalized keep their ids", async 
       await r.expect(`POST /subjects/${path}?normalize=true`, { id: at + 1, ...each }, each);
 });
 
+const timeBody = (unit: string, owner?: string) => ({
+  schema: JSON.stringify({ type: "long", logicalType: `timestamp-${unit}`, owner }),
+});
+
+registryTest("a changed time unit is rejected at every level except NONE", async (r) => {
+  await r.expect(REGISTER, { version: 1 }, timeBody("millis"));
+  for (const level of ["BACKWARD", "FORWARD", "FULL"]) {
+    for (const compatibility of [level, `${level}_TRANSITIVE`]) {
+      await r.expect("PUT /config/s", {}, { compatibility });
+      await r.rejects(REGISTER, 40901, timeBody("micros"));
+    }
+  }
+});
+
+registryTest("a history with a changed time unit loads, and can continue", async (r, cluster) => {
+  await r.expect("PUT /config/s", {}, { compatibility: "NONE" });
+  for (const unit of ["millis", "micros"]) await r.expect(REGISTER, {}, timeBody(unit));
+  await r.expect("PUT /config/s", {}, { compatibility: "BACKWARD" });
+
+  const restarted = await SimulatedRegistry.start(cluster, "restarted");
+  await restarted.expect(REGISTER, { version: 1 }, timeBody("millis"));
+  await restarted.expect(REGISTER, { version: 2 }, timeBody("micros"));
+  await restarted.expect(REGISTER, { version: 3 }, timeBody("micros", "shop"));
+});
+
 registryTest("an unchanged schema with the next version number gets its own id", async (r) => {
   const numbered = (version: number) => ({
     metadata: { properties: { "confluent:version": String(version) } },

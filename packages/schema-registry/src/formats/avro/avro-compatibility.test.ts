@@ -40,6 +40,60 @@ test("a primitive type is readable as itself and as its promotions", () => {
   }
 });
 
+const logical = (type: string, logicalType: string, rest = {}): object => ({
+  type,
+  logicalType,
+  ...rest,
+});
+const decimal = (precision: number, scale?: number): object =>
+  logical("bytes", "decimal", { precision, scale });
+const [millis, micros] = [logical("long", "timestamp-millis"), logical("long", "timestamp-micros")];
+const CHANGED = "LOGICAL_TYPE_MISMATCH";
+
+test("a changed time unit, decimal scale or logical type is incompatible", () => {
+  const money = (scale: number): object => ({ ...decimal(9, scale), ...fixed(16) });
+  assertReports([
+    [micros, millis, CHANGED],
+    [millis, logical("long", "timestamp-nanos"), CHANGED],
+    [logical("long", "local-timestamp-micros"), millis, CHANGED],
+    [logical("long", "time-micros"), logical("int", "time-millis"), CHANGED],
+    [logical("long", "time-micros"), micros, CHANGED],
+    [millis, logical("int", "date"), CHANGED],
+    [decimal(9, 4), decimal(9, 2), CHANGED],
+    [decimal(9), decimal(9, 2), CHANGED],
+    [money(4), money(2), CHANGED],
+    [{ ...fixed(16), logicalType: "uuid" }, money(2), CHANGED],
+    [logical("bytes", "big-decimal"), decimal(9, 2), CHANGED],
+  ]);
+});
+
+test("a changed logical type is found at any depth, and no other branch of a union hides it", () => {
+  const nested = (type: object): object => record({ name: "f", type: array(map(["null", type])) });
+  assert.match(report(nested(micros), nested(millis)), /^LOGICAL_TYPE_MISMATCH \/f\//);
+  assertReports([
+    [["double", micros], millis, CHANGED],
+    [["string", decimal(9, 4)], decimal(9, 2), CHANGED],
+    [[millis, "double"], logical("int", "date"), CHANGED],
+    [[millis, logical("int", "date")], logical("int", "date"), ""],
+  ]);
+});
+
+test("a change that keeps the meaning of stored values is compatible in both directions", () => {
+  for (const [a, b] of [
+    [decimal(9, 2), decimal(20, 2)],
+    [decimal(9), decimal(9, 0)],
+    [millis, "long"],
+    [millis, logical("long", "local-timestamp-millis")],
+    [millis, logical("long", "custom")],
+    [logical("string", "uuid"), "string"],
+    [logical("string", "timestamp-millis"), logical("string", "timestamp-micros")],
+  ])
+    assertReports([
+      [a, b, ""],
+      [b, a, ""],
+    ]);
+});
+
 test("a new field needs a default, which may be null, false, zero or empty", () => {
   for (const [type, value] of [
     [["null", "string"], null],

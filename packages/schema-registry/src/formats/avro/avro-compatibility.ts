@@ -11,8 +11,9 @@ import {
   type AvroType,
   type NamedType,
 } from "./avro-type.ts";
+import { logicalMeaningOf } from "./logical-meaning.ts";
 
-/** Applies Avro's schema resolution rules. Like Apache Avro, it does not compare logical types. */
+/** Applies Avro's schema resolution rules. Unlike Apache Avro, it also compares logical types. */
 export class AvroCompatibility {
   readonly #comparison = new Comparison<AvroType>((reader, writer) =>
     this.#resolve(reader, writer),
@@ -27,7 +28,7 @@ export class AvroCompatibility {
       return writer.branches.flatMap((branch) => this.problems(reader, branch));
     if (reader.kind === "union") return this.#compareUnion(reader.branches, writer);
     if (reader.kind !== writer.kind) {
-      if (isPromotion({ from: writer, to: reader })) return [];
+      if (isPromotion({ from: writer, to: reader })) return compareMeanings(reader, writer);
       return problem(
         "TYPE_MISMATCH",
         `The reader's ${labelOf(reader)} cannot read the writer's ${labelOf(writer)}. ` +
@@ -35,17 +36,14 @@ export class AvroCompatibility {
       );
     }
     if ("name" in reader) return this.#compareNamed(reader, writer as NamedType);
-    if (!("element" in reader && "element" in writer)) return [];
+    if (!("element" in reader && "element" in writer)) return compareMeanings(reader, writer);
     return withPathPrefix(elementKeys[reader.kind], this.problems(reader.element, writer.element));
   }
 
   #compareUnion(branches: readonly AvroType[], writer: AvroType): Problems {
-    const candidates = branches.filter(
-      (branch) => !("name" in branch && "name" in writer) || namesMatch(branch, writer),
-    );
+    const candidates = candidateBranches(branches, writer);
     if (candidates.some((branch) => this.problems(branch, writer).length === 0)) return [];
-    const closest = candidates.find(({ kind }) => kind === writer.kind);
-    if (closest !== undefined) return this.problems(closest, writer);
+    if (candidates.length > 0) return this.problems(candidates[0]!, writer);
     return problem(
       "MISSING_UNION_BRANCH",
       `The reader's union has no branch for the writer's ${labelOf(writer)}. Add that branch to the reader.`,
@@ -68,7 +66,7 @@ export class AvroCompatibility {
 
     const { size } = writer as typeof reader;
     return reader.size === size
-      ? []
+      ? compareMeanings(reader, writer)
       : problem(
           "FIXED_SIZE_MISMATCH",
           `The size is ${reader.size} in the reader and ${size} in the writer. Keep the size.`,
@@ -101,6 +99,25 @@ export class AvroCompatibility {
         "Give the field a default, or an alias if it was renamed.",
     );
   }
+}
+
+/** Returns the branches that a reader may select. It promotes a type only if it has to. */
+function candidateBranches(branches: readonly AvroType[], writer: AvroType): AvroType[] {
+  const sameKind = branches.filter(({ kind }) => kind === writer.kind);
+  if ("name" in writer) return sameKind.filter((each) => namesMatch(each as NamedType, writer));
+  if (sameKind.length > 0) return sameKind;
+  return branches.filter((to) => isPromotion({ from: writer, to })).slice(0, 1);
+}
+
+/** Adding or removing a logical type is compatible, because it only documents the stored value. */
+function compareMeanings(reader: AvroType, writer: AvroType): Problems {
+  const [read, written] = [reader, writer].map(logicalMeaningOf);
+  if (read === undefined || written === undefined || read === written) return [];
+  return problem(
+    "LOGICAL_TYPE_MISMATCH",
+    `The reader's ${read} would misread the writer's ${written}. ` +
+      "Keep the logical type, and add a new field for the other one.",
+  );
 }
 
 function namesMatch(reader: NamedType, writer: NamedType): boolean {

@@ -12,7 +12,7 @@ export const primitives = [
 ] as const;
 
 interface Annotated {
-  /** Attributes without a meaning for schema resolution, including `logicalType`. */
+  /** Attributes that do not affect the binary encoding, including `logicalType`. */
   readonly properties: JsonObject;
 }
 
@@ -68,6 +68,12 @@ const promotions: Partial<Record<AvroType["kind"], readonly AvroType["kind"][]>>
 /** Returns whether schema resolution converts one primitive type to another. */
 export function isPromotion({ from, to }: { from: AvroType; to: AvroType }): boolean {
   return promotions[to.kind]?.includes(from.kind) ?? false;
+}
+
+/** Returns the `logicalType` attribute, or an empty string. */
+export function logicalTypeOf(type: AvroType): string {
+  const name = type.kind === "union" ? undefined : type.properties.get("logicalType");
+  return typeof name === "string" ? name : "";
 }
 
 /** Returns the part of a full name before its last dot. */

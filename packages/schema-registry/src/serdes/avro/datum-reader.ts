@@ -7,6 +7,7 @@
  */
 import {
   labelOf,
+  logicalTypeOf,
   type AvroEnum,
   type AvroField,
   type AvroRecord,
@@ -15,7 +16,7 @@ import {
 import type { BinaryDecoder } from "./binary-decoder.ts";
 import { generateFunction, literal, memoizeByPair } from "./code-generation.ts";
 import { defaultValueFactory } from "./default-values.ts";
-import { conversionOf, differInMeaning, logicalTypeOf } from "./logical-types.ts";
+import { conversionOf, differInMeaning } from "./logical-types.ts";
 import { hasSeveralRecords, matchingBranches, selectsByName } from "./type-matching.ts";
 
 type Read = (input: BinaryDecoder) => unknown;
@@ -71,7 +72,7 @@ function branchReader(pair: Pair, { requiresName }: { requiresName: boolean }): 
 }
 
 /**
- * Applies logical types. Registries accept a changed scale or time unit, but values must not
+ * Applies logical types. Other registries accept a changed scale or time unit, but values must not
  * change.
  */
 function convertingReader(pair: Pair): Read {

@@ -8,6 +8,7 @@
 import {
   isPromotion,
   labelOf,
+  logicalTypeOf,
   type AvroField,
   type AvroRecord,
   type AvroType,
@@ -18,7 +19,7 @@ import { BranchValue, fits, propertyOf, selectBranch } from "./branch-selection.
 import { generateFunction, literal, memoizeByPair } from "./code-generation.ts";
 import { defaultValueFactory } from "./default-values.ts";
 import { InvalidValue } from "./invalid-value.ts";
-import { conversionOf, differInMeaning, logicalTypeOf, storedValue } from "./logical-types.ts";
+import { conversionOf, differInMeaning, storedValue } from "./logical-types.ts";
 import { scalarOf } from "./scalar-types.ts";
 import { branchesOf, matchingBranches, selectsByName } from "./type-matching.ts";
 

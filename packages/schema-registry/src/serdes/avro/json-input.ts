@@ -7,7 +7,7 @@
 //
 // A document is plain unless it has a union wrapper that is not also a valid plain value.
 // Not detected: Avro's encoding of bytes in a document without such a wrapper.
-import type { AvroType } from "../../formats/avro/avro-type.ts";
+import { logicalTypeOf, type AvroType } from "../../formats/avro/avro-type.ts";
 import { fieldName, isRecord } from "../codec.ts";
 import {
   BranchValue,
@@ -17,7 +17,7 @@ import {
   selectBranch,
   unwrap,
 } from "./branch-selection.ts";
-import { conversionOf, logicalTypeOf } from "./logical-types.ts";
+import { conversionOf } from "./logical-types.ts";
 
 type Encoding = "plain" | "avro";
 type Union = Extract<AvroType, { kind: "union" }>;

@@ -1,5 +1,5 @@
 /* oxlint-disable no-restricted-globals -- converts dates, and reads no clock */
-import type { AvroType } from "../../formats/avro/avro-type.ts";
+import { logicalTypeOf, type AvroType } from "../../formats/avro/avro-type.ts";
 import { printJson } from "../../formats/exact-json.ts";
 import { tagOf } from "../codec.ts";
 import { fromSqlTimestamp } from "../sql-timestamp.ts";
@@ -46,12 +46,6 @@ const TIME_UNIT = /^(?:time|timestamp|local-timestamp)-(millis|micros|nanos)$/;
 /** Captures the date, and the digits that follow the milliseconds. */
 const ISO_TIMESTAMP = /^([\d+-]+)T[\d:]+(?:\.\d{1,3}(\d{0,6}))?(?:Z|[+-][\d:]+)$/;
 const conversionCache = new WeakMap<AvroType, Conversion | undefined>();
-
-/** Returns the `logicalType` attribute, or an empty string. */
-export function logicalTypeOf(type: AvroType): string {
-  const name = type.kind === "union" ? undefined : type.properties.get("logicalType");
-  return typeof name === "string" ? name : "";
-}
 
 /** Returns undefined for an unknown or invalid logical type, which Avro requires ignoring. */
 export function conversionOf(type: AvroType): Conversion | undefined {
