@@ -156,10 +156,6 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "A listener could not confirm where its share group starts.",
     "Set `share.auto.offset.reset=earliest` for the group.",
   ],
-  NARU_SKIPPED_RECORDS: [
-    "A group started at the latest offset, after the test had sent records.",
-    "Call `waitForGroup` before sending.",
-  ],
   NARU_START_NOT_COMMITTED: [
     "With manual commits and `latest`, a rebalance skipped records before the first commit.",
     "Use `earliest`, or commit `startingPositions()` in `onPartitionsAssigned`.",

@@ -52,7 +52,6 @@ export const warningCodes = {
   NARU_SHARE_DEAD_LETTERS_DISABLED: { oncePer: "broker and group" },
   NARU_SHARE_LIMIT_UNKNOWN: {},
   NARU_SHARE_START_UNCONFIRMED: {},
-  NARU_SKIPPED_RECORDS: { oncePer: "test broker and group" },
   NARU_START_NOT_COMMITTED: { oncePer: "client and group" },
   NARU_STATIC_QUORUM: {},
   NARU_STREAMS_JSON_LOSS: {},

@@ -1,11 +1,10 @@
 import type { BrokerControls, InterceptedRequest, TestHooks } from "@naru/broker/tools";
 import type { TopicPartition } from "@naru/client";
 import { readSubscription } from "@naru/client/parts";
+import type { AlterShareGroupOffsetsRequest } from "@naru/protocol/messages/alter-share-group-offsets";
 import type { ApiVersionsRequest } from "@naru/protocol/messages/api-versions";
 import type { ConsumerGroupHeartbeatResponseDraft } from "@naru/protocol/messages/consumer-group-heartbeat";
 import type { FetchRequest } from "@naru/protocol/messages/fetch";
-import type { ListOffsetsRequest } from "@naru/protocol/messages/list-offsets";
-import type { ShareFetchResponseDraft } from "@naru/protocol/messages/share-fetch";
 import type { ForcedRebalance } from "./fault-options.ts";
 import { FetchTracker } from "./fetch-tracker.ts";
 import type { RequestFault } from "./request-fault.ts";
@@ -16,6 +15,15 @@ export const OWN_CLIENT_ID = "naru-test-broker";
 const BROKER_CLIENT_ID = /^broker-\d+-(coordinators|fetcher)$/;
 /** KafkaJS does not disconnect until its pending fetch has returned. */
 export const FETCH_MAX_WAIT_MS = 20;
+
+/** The methods of `SkipTracker` that read the response of an API. */
+const skipRecorders: Readonly<
+  Record<string, "recordListOffsets" | "recordOffsetFetch" | "recordAcquired">
+> = {
+  ListOffsets: "recordListOffsets",
+  OffsetFetch: "recordOffsetFetch",
+  ShareFetch: "recordAcquired",
+};
 
 interface MemberRequest {
   readonly groupId: string;
@@ -109,7 +117,8 @@ export class RequestInterceptor implements TestHooks {
   #observe(request: InterceptedRequest, clientId: string): void {
     const { api, body } = request;
     if (api === "Fetch") this.fetches.recordFetch(request);
-    if (api === "ListOffsets") this.skips.recordListOffsets(body as ListOffsetsRequest, clientId);
+    if (api === "AlterShareGroupOffsets")
+      this.skips.recordShareOffsets(body as AlterShareGroupOffsetsRequest);
     if (api === "ApiVersions")
       this.software.set(clientId, (body as ApiVersionsRequest).clientSoftwareName);
   }
@@ -143,9 +152,10 @@ export class RequestInterceptor implements TestHooks {
     }
     const clientId = request.context.clientId ?? "";
     if (api === "SyncGroup") this.fetches.recordAssignment({ ...member, clientId });
-    if (api === "ShareFetch")
-      return request.handle(member, (response: ShareFetchResponseDraft) => {
-        this.skips.recordAcquired(request, response);
+    const record = skipRecorders[api];
+    if (record !== undefined)
+      return request.handle(member, (response) => {
+        this.skips[record](request, response);
         return response;
       });
     if (api !== "ConsumerGroupHeartbeat") return request.handle();

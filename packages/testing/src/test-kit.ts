@@ -33,8 +33,8 @@ export interface WaitForGroupOptions extends WaitOptions {
 
 /** Options for `waitUntilConsumed`. */
 export interface WaitUntilConsumedOptions extends WaitOptions {
-  /** The result if a group skipped records by starting at the latest offset. Default: "warn". */
-  readonly skippedRecords?: "warn" | "fail" | "ignore" | undefined;
+  /** The result if a group skipped records by starting at the latest offset. Default: "fail". */
+  readonly skippedRecords?: "fail" | "ignore" | undefined;
 }
 
 /** Options for `waitForRecords`. */
@@ -67,7 +67,7 @@ export interface TestKit {
   waitForGroup(groupIds: string | readonly string[], options?: WaitForGroupOptions): Promise<void>;
   /**
    * Waits until the groups have committed or acknowledged all records of their topics and retry
-   * topics, including records that they send to each other. Warns if a group skipped records.
+   * topics, including records that they send to each other. Rejects if a group skipped records.
    */
   waitUntilConsumed(
     groupIds: string | readonly string[],

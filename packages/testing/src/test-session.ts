@@ -1,7 +1,7 @@
 import type { ClientOptions } from "@naru/broker";
 import type { NewTopic, SendRecords, Topic } from "@naru/client";
 import { ClosedError } from "@naru/protocol";
-import { advise, hasAdvised, silentLogger, type Clock, type WarningOwner } from "@naru/runtime";
+import { silentLogger, type Clock } from "@naru/runtime";
 import { diagnosticsChannel } from "@naru/runtime/node";
 import type { SchemaRegistryServer } from "@naru/schema-registry";
 import { checkIntegers, checkOptionNames } from "./check-options.ts";
@@ -46,8 +46,6 @@ interface SessionParts {
 export class TestSession {
   readonly #parts: SessionParts;
   readonly #closeController = new AbortController();
-  /** The groups whose skipped records have had their warning. */
-  readonly #warningOwner: WarningOwner = { logger: undefined };
   #hasDataDir = false;
   #registry: SchemaRegistryServer | undefined;
   #clientsAtClose: string[] | undefined;
@@ -180,10 +178,10 @@ export class TestSession {
   ): Promise<void> {
     const groupIds = groupIdsOf("waitUntilConsumed", groups);
     checkOptionNames("waitUntilConsumed", options, ["timeoutMs", "skippedRecords"]);
-    const { skippedRecords: action = "warn" } = options;
-    if (!["warn", "fail", "ignore"].includes(action))
+    const { skippedRecords: action = "fail" } = options;
+    if (!["fail", "ignore"].includes(action))
       throw new TypeError(
-        `waitUntilConsumed: skippedRecords is ${action}, expected "warn", "fail" or "ignore".`,
+        `waitUntilConsumed: skippedRecords is ${action}, expected "fail" or "ignore".`,
       );
 
     const { clients, observer } = this.#parts;
@@ -192,31 +190,24 @@ export class TestSession {
       clients?.requestCommits();
       const progress = await this.#progress();
       const reasons = await condition.check(observer.kafka, progress);
-      if (reasons.length === 0 && action !== "ignore")
-        for (const groupId of groupIds) await this.#reportSkipped(progress, groupId, action);
+      if (reasons.length === 0 && action === "fail")
+        for (const groupId of groupIds) await this.#rejectSkipped(progress, groupId);
       return reasons;
     });
   }
 
-  async #reportSkipped(
-    progress: GroupProgress,
-    groupId: string,
-    action: "warn" | "fail",
-  ): Promise<void> {
+  async #rejectSkipped(progress: GroupProgress, groupId: string): Promise<void> {
     const group = progress.find(groupId)!;
     // A share group may have acquired the earlier records from a previous broker.
     if (group.isShare && this.#hasDataDir) return;
-    if (action === "warn" && hasAdvised(this.#warningOwner, "NARU_SKIPPED_RECORDS", groupId))
-      return;
 
     const record = await firstSkippedRecord(this.#parts.observer.kafka, progress, group);
     if (record === undefined) return;
 
-    const message =
+    throw new Error(
       `waitUntilConsumed: group ${groupId} started at a later offset, and skipped ${record}. ` +
-      'Call waitForGroup before sending, or pass skippedRecords: "ignore" if this is intended.';
-    if (action === "fail") throw new Error(message);
-    advise(this.#warningOwner, "NARU_SKIPPED_RECORDS", message, { subject: groupId });
+        'Call waitForGroup before sending, or pass skippedRecords: "ignore" if this is intended.',
+    );
   }
 
   async #forceRebalance(groupId: string): Promise<ForcedRebalance> {

@@ -6,7 +6,6 @@ import { billingOptions, services } from "./services.ts";
 
 const topics = ["orders", "invoices"];
 const book = { topic: "orders", value: "book" };
-const FAIL = { skippedRecords: "fail" } as const;
 
 for (const name of [
   "KafkaJS",
@@ -15,25 +14,16 @@ for (const name of [
 ] as const) {
   const start = services[name];
 
-  test(`${name}: a skipped record is reported, even after later commits`, async (t) => {
-    const { mock } = t.mock.method(process, "emitWarning", () => {});
-    const warningCount = (): number =>
-      mock.calls.filter((call) => String(call.arguments[0]).includes("skipped")).length;
+  test(`${name}: a skipped record fails the wait, even after later commits`, async () => {
     await using broker = await startLongTimeoutBroker({ topics });
     await broker.send(book);
     await using _service = await start(billingOptions(broker));
 
-    for (const [skippedRecords, count] of [
-      ["ignore", 0],
-      [undefined, 1],
-      ["warn", 1],
-    ] as const) {
-      await broker.waitUntilConsumed("billing", { skippedRecords });
-      assert.equal(warningCount(), count);
-    }
+    await assert.rejects(broker.waitUntilConsumed("billing"), /skipped orders-0 at offset 0/);
+    await broker.waitUntilConsumed("billing", { skippedRecords: "ignore" });
 
     await broker.send(book);
-    await assert.rejects(broker.waitUntilConsumed("billing", FAIL), /skipped orders-0 at offset 0/);
+    await assert.rejects(broker.waitUntilConsumed("billing"), /skipped orders-0 at offset 0/);
     assert.equal((await broker.records("invoices")).length, 1);
   });
 
@@ -47,25 +37,49 @@ for (const name of [
       await using _service = await start(billingOptions(broker));
       await broker.waitForGroup("billing");
       await broker.send(book);
-      await broker.waitUntilConsumed("billing", FAIL);
+      await broker.waitUntilConsumed("billing");
       assert.equal((await broker.records("invoices")).length, count);
     }
   });
 
-  if (name.includes("share")) continue;
   test(`${name}: starting at a committed offset does not count as skipping`, async () => {
     await using broker = await startLongTimeoutBroker({ topics });
     await using kafka = new Kafka(broker.clientOptions());
     await broker.send([book, book]);
-    await kafka
-      .admin()
-      .alterConsumerGroupOffsets("billing", [{ topic: "orders", partition: 0, offset: 1 }]);
+    const offsets = [{ topic: "orders", partition: 0, offset: 1, startOffset: 1 }];
+    if (name.includes("share")) await kafka.admin().alterShareGroupOffsets("billing", offsets);
+    else await kafka.admin().alterConsumerGroupOffsets("billing", offsets);
 
     await using _service = await start(billingOptions(broker));
-    await broker.waitUntilConsumed("billing", FAIL);
+    await broker.waitUntilConsumed("billing");
     assert.equal((await broker.records("invoices")).length, 1);
   });
 }
+
+test("a client's lookup of the end offset does not turn a commit or a seek into a skip", async () => {
+  const partition = { topic: "orders", partition: 0 };
+  for (const start of ["commit", "seek"]) {
+    await using broker = await startLongTimeoutBroker({ topics });
+    await using kafka = new Kafka(broker.clientOptions());
+    await broker.send([book, book]);
+    await kafka.admin().listOffsets([{ ...partition, spec: "latest" }]);
+    if (start === "commit")
+      await kafka.admin().alterConsumerGroupOffsets("billing", [{ ...partition, offset: 2 }]);
+
+    await using consumer = kafka.consumer({
+      groupId: "billing",
+      topics: ["orders"],
+      onPartitionsAssigned() {
+        if (start === "seek") consumer.seek({ ...partition, offset: 1 });
+      },
+    });
+    const running = consumer.forEach(() => {});
+    await broker.waitForGroup("billing");
+    await broker.waitUntilConsumed("billing");
+    consumer.stop();
+    await running;
+  }
+});
 
 test("a timeout names a consumer that ignored its committed offset", async () => {
   await using broker = await startLongTimeoutBroker({ topics });
