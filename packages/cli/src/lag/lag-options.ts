@@ -36,7 +36,8 @@ export const lagDeclaration = {
   details:
     "In a terminal, the view refreshes continuously. Use the arrow keys to select a group, " +
     "Enter to open it, s to sort, / to filter and q to quit. With --once, --json or " +
-    "--fail-above, or without a terminal, the command polls once. Rates require two polls.",
+    "--fail-above, or without a terminal, the command polls once. It then exits with code 1 " +
+    "if it could not list every group or read its offsets. Rates require two polls.",
   arguments: [
     {
       name: "group",

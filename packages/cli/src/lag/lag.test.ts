@@ -7,8 +7,8 @@ import { CommandRig } from "../command.fixture.ts";
 import { ESCAPE, LagScreen } from "./lag-screen.ts";
 
 /** Creates group `billing` with a lag of three records for 45 s, and `audit` with no lag. */
-async function lagging(): Promise<CommandRig> {
-  const rig = await CommandRig.start();
+async function lagging(starting = CommandRig.start()): Promise<CommandRig> {
+  const rig = await starting;
   await rig.line("topic create orders");
   await rig.line("produce orders", "a\nb\nc\nd\n");
   await rig.line("consume orders --group billing --from-beginning --max-messages 1");
@@ -47,6 +47,7 @@ test(
       "kafka-consumer-groups",
       "--bootstrap-server localhost:9092 --delete-offsets --group audit --topic orders",
     );
+    assert.equal((await rig.line("lag")).code, 0);
     const { code, err } = await rig.line("lag --fail-above 3");
     assert.deepEqual([code, err], [1, "The lag is unknown for: audit."]);
   },
@@ -84,6 +85,7 @@ test("--fail-above fails for a partition that is stuck before its first commit",
   assert.equal(code, 2);
   assert.match(out, /stalled.*\norders-1 has had records but no commit.*\nNext step: Check/);
   assert.equal((await rig.line("lag --fail-above 1h")).code, 1);
+  assert.equal((await rig.line("lag")).code, 0);
 });
 
 test("--fail-above ignores excluded groups, but fails if --max-groups skips any", async () => {
@@ -94,6 +96,31 @@ test("--fail-above ignores excluded groups, but fails if --max-groups skips any"
   assert.equal(code, 1);
   assert.match(err, /reached its group limit of 1,/);
   assert.match((await rig.line("lag --max-groups 0")).err, /--max-groups is 0/);
+});
+
+test("--fail-above fails if --include-groups matches no group", async () => {
+  const { code, err } = await (await lagging()).line("lag --fail-above 0 --include-groups biling");
+  assert.equal(code, 1);
+  assert.match(err, /No group matches --include-groups/);
+});
+
+test("lag fails if it cannot list the groups or read their offsets", async () => {
+  let failedApi = "";
+  const rig = await lagging(
+    CommandRig.startCluster("a", {
+      testHooks: {
+        starting() {},
+        intercept: (request) =>
+          request.api === failedApi ? request.fail("UNKNOWN_SERVER_ERROR") : request.handle(),
+      },
+    }),
+  );
+  for (const line of ["lag", "lag billing", "lag --max-groups 1"])
+    assert.equal((await rig.line(line)).code, 0, line);
+
+  for (failedApi of ["ListGroups", "OffsetFetch", "ListOffsets"])
+    for (const line of ["lag", "lag billing --json"])
+      assert.equal((await rig.line(line)).code, 1, `${line} without ${failedApi}`);
 });
 
 test("lag fails after ten seconds without a broker, and reports the address", async () => {
@@ -163,5 +190,6 @@ test("unknown flags are reported together with invalid values, with spelling sug
     );
     assert.doesNotMatch(err, /SECRET/);
   }
+  assert.match((await rig.line("monitor --always-alert x")).err, /--always-alert is an unknown/);
   assert.match((await rig.line("lag one two")).err, /1 unexpected argument/);
 });

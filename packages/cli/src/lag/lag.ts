@@ -20,8 +20,8 @@ interface Limit {
 }
 
 /**
- * Runs `lag [group]`. Returns 1 if no broker responds or the group does not exist. With
- * --fail-above, `checkLimit` determines the exit code.
+ * Runs `lag [group]`. Returns 1 if no broker responds or the group does not exist. After a single
+ * poll, `checkLimit` or `checkComplete` determines the exit code.
  */
 export function lag(options: LagOptions, services: Services, io: Io): Promise<number> {
   const flags = new MonitorFlags(lagDeclaration, options.unknownArguments);
@@ -60,7 +60,12 @@ export function lag(options: LagOptions, services: Services, io: Io): Promise<nu
     // Printing may wait for a pipe, and the results must not change meanwhile.
     await monitor.close();
     await print(monitor, options, io);
-    return limit === undefined ? 0 : checkLimit(monitor, { ...limit, groupId: options.group }, io);
+    if (limit === undefined) return checkComplete(monitor, options, io);
+    if (options.includeGroups.length > 0 && monitor.view().summaries().length === 0) {
+      io.err("No group matches --include-groups, so --fail-above checked nothing.");
+      return 1;
+    }
+    return checkLimit(monitor, { ...limit, groupId: options.group }, io);
   });
 }
 
@@ -150,6 +155,29 @@ async function printJsonArray(
   await io.write(Buffer.from("\n]\n"));
 }
 
+/** Returns 1 if groups may be missing from the output, or their offsets could not be read. */
+function checkComplete(monitor: Monitor, { group, maxGroups }: LagOptions, io: Io): number {
+  const groups = group === undefined ? monitor.view().summaries() : [monitor.group(group)!];
+  const unreadable = groups.filter(
+    ({ groupId, cause }) =>
+      cause.kind === "noAnswer" ||
+      monitor.group(groupId)!.partitions.some(({ endOffset }) => endOffset === null),
+  );
+  if (unreadable.length > 0) {
+    io.err(`The lag is unknown for: ${namesOf(unreadable)}.`);
+    return 1;
+  }
+
+  const { groupLimit, notices } = monitor.status;
+  const isHeapFull = groupLimit?.isReached === true && maxGroups === undefined;
+  const isIncomplete = isHeapFull || notices.some(({ kind }) => kind === "unlisted");
+  return group === undefined && isIncomplete ? 1 : 0;
+}
+
+function namesOf(groups: readonly GroupSummary[]): string {
+  return escapeControls(groups.map(({ groupId }) => groupId).join(", "));
+}
+
 /** A late partition without a commit may be further behind than the monitor can establish. */
 function isLagUnknown({ committedOffset, lag, health }: PartitionLag): boolean {
   return committedOffset === null ? isTrouble(health) : lag === null;
@@ -163,13 +191,11 @@ function checkLimit(
 ): number {
   const groups = groupId === undefined ? monitor.view().summaries() : [monitor.group(groupId)!];
   const hasAllGroups = groupId !== undefined || incompleteReason(monitor) === undefined;
-  const names = (subset: readonly GroupSummary[]): string =>
-    escapeControls(subset.map(({ groupId }) => groupId).join(", "));
   const overLimit = groups.filter((group) => group.unread !== 0 && (group[metric] ?? 0) > max);
   const unknown = groups.filter(
     ({ lag, groupId }) => lag === null || monitor.group(groupId)!.partitions.some(isLagUnknown),
   );
-  if (overLimit.length > 0) io.err(`Above ${text}: ${names(overLimit)}.`);
-  if (unknown.length > 0) io.err(`The lag is unknown for: ${names(unknown)}.`);
+  if (overLimit.length > 0) io.err(`Above ${text}: ${namesOf(overLimit)}.`);
+  if (unknown.length > 0) io.err(`The lag is unknown for: ${namesOf(unknown)}.`);
   return overLimit.length > 0 ? 2 : unknown.length > 0 || !hasAllGroups ? 1 : 0;
 }
