@@ -31,7 +31,7 @@ export function cliPage(): string {
     "",
     "Commands exit with code 0 if they have done the requested work. Otherwise they print an error to standard error and exit",
     "with code 1. A command that a signal interrupts may exit with 130 or 143 instead. `naru consume` exits with 0 after",
-    "`--timeout`, after Ctrl-C on an endless read, and when the reader closes its output, as `| head` does.",
+    "`--timeout` without `--exit-at-end`, after Ctrl-C on an endless read, and when the reader closes its output, as `| head` does.",
     "The `kafka-*.sh` tools exit with 1 after [some failures for which Kafka's exit with 0](../guides/command-line.md#exit-codes).",
     "",
     "Results go to standard output, as JSON if you pass `--json`. Progress and totals go to standard error,",

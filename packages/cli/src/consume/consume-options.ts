@@ -39,7 +39,7 @@ export const consumeDeclaration = {
       kind: "switch",
       doc:
         "Exit after reaching the end offsets that were current at startup. " +
-        "Fails if an open transaction still hides committed records after 5 seconds.",
+        "Fails if --timeout expires first, or if an open transaction still hides committed records after 5 seconds.",
     },
     {
       name: "timeout",

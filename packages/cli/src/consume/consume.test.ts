@@ -99,3 +99,12 @@ for (const limit of ["--exit-at-end", "--max-messages 9"]) {
     assert.deepEqual([code, err], [0, ""]);
   });
 }
+
+test("consume fails if --timeout expires before --exit-at-end is reached", async () => {
+  const rig = await filled();
+
+  const { code, err } = await rig.line("consume t --from-beginning --exit-at-end --timeout 0");
+
+  assert.equal(code, 1);
+  assert.match(err, /^--timeout expired before the end offsets were reached/);
+});

@@ -73,8 +73,9 @@ export async function readTopic(
   if (reason !== "idle") return problemOf(reason, blocked, context);
 
   await printBlocked(0);
-  if (exitAtEnd) io.err("--timeout expired before the end offsets were reached.");
-  return undefined;
+  return exitAtEnd
+    ? "--timeout expired before the end offsets were reached. The output is incomplete."
+    : undefined;
 }
 
 function stopConditionsOf({ cluster, options, stop, io }: ReadContext): StopConditions {

@@ -296,3 +296,22 @@ test("a topic in --from-file that does not exist is reported at once", async () 
   assert.match(out, /The partitions "Orders-0" do not exist/);
   assert.ok(rig.sim.clock.nowMs() - startMs < 5_000);
 });
+
+test("the groups of --from-file that are not reset are named, and fail --all-groups", async () => {
+  const rig = await filled();
+  rig.files.set("plans", "g,orders,0,7\nG,orders,1,0\n");
+
+  const named = await run(rig, "--reset-offsets --group g --from-file plans --dry-run");
+  const all = await run(rig, "--reset-offsets --all-groups --from-file plans --dry-run");
+
+  assert.deepEqual([named.code, all.code], [0, 1]);
+  assert.match(named.err, /skipping the rows of groups that --group does not name: G$/);
+  assert.match(all.err, /skipping the rows of groups that do not exist .*: G$/);
+});
+
+test("a reset that selects no partition says so", async () => {
+  const flags = "--reset-offsets --group typo --all-topics --to-earliest --execute";
+  const { code, err } = await run(await filled(), flags);
+  assert.equal(code, 1);
+  assert.match(err, /^Nothing was reset, because no partition is selected for group 'typo'/);
+});

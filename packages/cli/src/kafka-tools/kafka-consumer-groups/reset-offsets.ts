@@ -28,26 +28,41 @@ interface ResetContext {
   readonly services: Services;
 }
 
+type FileOffsets = ReturnType<typeof parseOffsets>;
+
+interface GroupContext extends ResetContext {
+  readonly groupId: string;
+  /** The rows of --from-file, by group. */
+  readonly fileOffsets: FileOffsets | undefined;
+}
+
 /** Runs --reset-offsets: prints a plan for each group, and applies it with --execute. */
 export async function resetOffsets(
   admin: ToolAdmin,
   context: ResetContext,
   io: Io,
 ): Promise<number> {
-  const { options } = context;
+  const { options, services } = context;
   const groupIds = options.has("all-groups")
     ? (await consumerGroups(admin)).map(({ groupId }) => groupId)
     : [...new Set(options.all("group"))];
 
+  const file = options.text("from-file");
+  const fileOffsets =
+    file === undefined
+      ? undefined
+      : parseOffsets({ name: file, text: await services.readText(file) }, options.all("group"));
+
   const plans: GroupPlan[] = [];
-  let exitCode = 0;
+  let exitCode = reportSkippedRows(fileOffsets, { groupIds, options }, io);
   for (const groupId of groupIds) {
     const state = await stateOf(admin, groupId);
     if (state === "Empty") {
-      const offsets = await resetGroup(admin, { ...context, groupId }, io);
+      const offsets = await resetGroup(admin, { ...context, groupId, fileOffsets }, io);
       // A named group without offsets is probably misspelled.
-      if (offsets === undefined || (offsets.length === 0 && !options.has("all-groups")))
-        exitCode = 1;
+      const isUnknown = offsets?.length === 0 && !options.has("all-groups");
+      if (isUnknown) io.err(nothingToResetText(groupId));
+      if (isUnknown || offsets === undefined) exitCode = 1;
       plans.push([groupId, offsets ?? []]);
       continue;
     }
@@ -74,6 +89,31 @@ export async function resetOffsets(
   return exitCode;
 }
 
+/** Names the groups of --from-file that are not reset. With --all-groups, that is a failure. */
+function reportSkippedRows(
+  fileOffsets: FileOffsets | undefined,
+  { groupIds, options }: { readonly groupIds: readonly string[]; readonly options: ToolOptions },
+  io: Io,
+): number {
+  const skipped = [...(fileOffsets?.keys() ?? [])].filter((id) => !groupIds.includes(id));
+  if (skipped.length === 0) return 0;
+
+  const isAll = options.has("all-groups");
+  // Each named group then has Kafka's own error.
+  if (!isAll && skipped.length === fileOffsets!.size) return 0;
+
+  const reason = isAll
+    ? "that do not exist (name them with --group)"
+    : "that --group does not name";
+  io.err(`--from-file: skipping the rows of groups ${reason}: ${skipped.join(", ")}`);
+  return isAll ? 1 : 0;
+}
+
+/** Returns the message for a reset that selects no partition. */
+export function nothingToResetText(groupId: string): string {
+  return `Nothing was reset, because no partition is selected for group '${groupId}'. Check its name, or pass --topic.`;
+}
+
 /** Returns a group's state. A missing group can be reset like an empty one. */
 async function stateOf(admin: ToolAdmin, groupId: string): Promise<string> {
   try {
@@ -88,11 +128,12 @@ async function stateOf(admin: ToolAdmin, groupId: string): Promise<string> {
 /** Returns the new offsets, or undefined if --from-file has no rows for the group. */
 async function resetGroup(
   admin: ToolAdmin,
-  { cluster, options, services, groupId }: ResetContext & { readonly groupId: string },
+  context: GroupContext,
   io: Io,
 ): Promise<readonly NewOffset[] | undefined> {
+  const { cluster, options, services, groupId } = context;
   const partitions = await partitionsOf(admin, groupId, options);
-  const target = await resolvedTarget(options, services, groupId);
+  const target = resolvedTarget(context);
   if (target === undefined) {
     io.out("");
     io.out(`Error: No reset plan for group ${groupId} found`);
@@ -137,18 +178,14 @@ async function partitionsOf(
 }
 
 /** Returns the reset target, or undefined if --from-file has no rows for the group. */
-async function resolvedTarget(
-  options: ToolOptions,
-  services: Services,
-  groupId: string,
-): Promise<ResetTarget | undefined> {
-  const file = options.text("from-file");
-  if (file !== undefined) {
-    const plan = parseOffsets(
-      { name: file, text: await services.readText(file) },
-      options.all("group"),
-    );
-    const offsets = plan.get(groupId);
+function resolvedTarget({
+  options,
+  services,
+  groupId,
+  fileOffsets,
+}: GroupContext): ResetTarget | undefined {
+  if (fileOffsets !== undefined) {
+    const offsets = fileOffsets.get(groupId);
     return offsets === undefined ? undefined : { to: "offsets", offsets };
   }
   const target = targetOf(options, services.runtime.clock.nowMs());

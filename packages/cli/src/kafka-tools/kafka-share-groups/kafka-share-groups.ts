@@ -5,7 +5,7 @@ import { UsageError } from "../framework/parsed-flags.ts";
 import { javaException } from "../framework/java-exception.ts";
 import { toolErrorText, runTool, readClientSettings } from "../framework/tool.ts";
 import type { ToolOptions } from "../kafka-consumer-groups/flags.ts";
-import { tableLines } from "../kafka-consumer-groups/reset-offsets.ts";
+import { nothingToResetText, tableLines } from "../kafka-consumer-groups/reset-offsets.ts";
 import { targetOf } from "../kafka-consumer-groups/reset-target.ts";
 import { resolveTopicArguments } from "../kafka-consumer-groups/topic-argument.ts";
 import { checkFlags } from "./check-flags.ts";
@@ -79,6 +79,9 @@ async function resetOffsets(cluster: Cluster, options: ToolOptions, io: Io): Pro
 
   const warnings = notes.flatMap(({ text }) => ["", `Warn: ${text}`]);
   for (const line of [...warnings, "", ...tableLines([[groupId, offsets]])]) io.out(line);
+  if (offsets.length > 0) return 0;
+
   // A group without offsets is probably misspelled.
-  return offsets.length > 0 ? 0 : 1;
+  io.err(nothingToResetText(groupId));
+  return 1;
 }
