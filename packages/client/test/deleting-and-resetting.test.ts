@@ -80,7 +80,7 @@ for (const isShareGroup of [false, true]) {
           : admin.alterConsumerGroupOffsets("g", [{ ...topicPartition, offset }]);
 
       await commit(first, 9);
-      assert.deepEqual((await plan({ to: "current" })).offsets, [
+      assert.partialDeepStrictEqual((await plan({ to: "current" })).offsets, [
         { ...first, startOffset: 3, endOffset: 20, committed: 9, offset: 9 },
         { ...second, startOffset: 5, endOffset: 12, committed: null, offset: 12 },
       ]);

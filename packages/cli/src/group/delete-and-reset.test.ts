@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka, type Admin } from "@naru/client";
+import { encodeOffsetMetadata } from "@naru/client/parts";
 import { silentLogger } from "@naru/runtime";
 import { CommandRig } from "../command.fixture.ts";
 
@@ -55,7 +56,7 @@ const RESET = "kafka-streams-application-reset --application-id app";
 const INTERNAL = "-app-a-changelog -app-b-repartition";
 
 const cases: [command: string, changes: string, prints: RegExp, code?: number][] = [
-  ["group reset-offsets app --topic in:10,11 --to 4", "-app/in=7 +app/in=4", /^in +10 +4$/m],
+  ["group reset-offsets app --topic in:10,11 --to 4", "-app/in=7 +app/in=4", /^in +10 +7 +4$/m],
   ["group reset-offsets busy --to 4", "", /it has active members/, 1],
   ["group delete busy app", "-app -app/in=7 -app/mid=2", /Deleted group app[^]*busy/, 1],
   [`${SHARE} --delete`, "-jobs -jobs/in=5 -jobs/mid=1", /\('jobs'\) was successful/],
@@ -139,3 +140,53 @@ for (const [command, changes, prints, code = 0] of cases) {
     assert.equal(result.code, code);
   });
 }
+
+for (const command of [
+  "group reset-offsets app --topic in:10 --to +1",
+  "kafka-consumer-groups --group app --reset-offsets --topic in:10 --shift-by 1 --execute",
+]) {
+  test(`${command} keeps the completed records`, async () => {
+    const rig = await CommandRig.start({ "offsets.topic.num.partitions": 1 });
+    const bootstrapServers = "localhost:9092";
+    const admin = new Kafka({ bootstrapServers, runtime: rig.sim, logger: silentLogger }).admin();
+    await rig.line("topic create in --partitions 11");
+    await rig.line("produce in --partition 10", "x\n".repeat(9));
+    const done = [{ from: 5, to: 8 }];
+    const commit = {
+      topic: "in",
+      partition: 10,
+      offset: 2,
+      metadata: encodeOffsetMetadata(2, done),
+    };
+    await rig.sim.run(admin.alterConsumerGroupOffsets("app", [commit]));
+
+    const [name, ...args] = `${command} --bootstrap-server ${bootstrapServers}`.split(" ");
+    await (name === "group" ? rig.line(command) : rig.kafkaTool(name as never, args));
+    assert.partialDeepStrictEqual(await rig.sim.run(admin.listConsumerGroupOffsets("app")), [
+      { offset: 3, metadata: encodeOffsetMetadata(3, done) },
+    ]);
+  });
+}
+
+test("a reset that fails for one partition exits with 1, and prints the others", async () => {
+  // The metadata gains a digit with the offset, and then exceeds the broker's limit.
+  const metadata = encodeOffsetMetadata(9, [{ from: 11, to: 12 }]);
+  const rig = await CommandRig.start({
+    "offsets.topic.num.partitions": 1,
+    "offset.metadata.max.bytes": metadata.length,
+  });
+  const options = { bootstrapServers: "localhost:9092", runtime: rig.sim, logger: silentLogger };
+  await rig.line("topic create a b --partitions 1");
+  for (const topic of ["a", "b"]) await rig.line(`produce ${topic}`, "x\n".repeat(12));
+  const offsets = [
+    { topic: "a", partition: 0, offset: 9, metadata },
+    { topic: "b", partition: 0, offset: 3 },
+  ];
+  await rig.sim.run(new Kafka(options).admin().alterConsumerGroupOffsets("app", offsets));
+
+  assert.deepEqual(await rig.line("group reset-offsets app --to +1 --json"), {
+    code: 1,
+    out: '[{"topic":"b","partition":0,"oldOffset":3,"offset":4}]\n',
+    err: "a-0 was not reset: the broker returned OFFSET_METADATA_TOO_LARGE.",
+  });
+});

@@ -31,6 +31,10 @@ export const resetDeclaration = {
   name: "group reset-offsets",
   summary: "Reset the committed offsets of a group that has no active members.",
   details:
+    "The command prints the old offsets, with which a reset can be undone. An offset outside a " +
+    "partition moves to its nearest end, but an offset beyond the end of every partition is " +
+    "rejected.\n\n" +
+    "A forward move keeps the records that a listener has completed beyond the new offset. " +
     "A missing group is created as a consumer group. A share group receives all records from the new offset again.",
   arguments: [name],
   options: [
@@ -49,7 +53,7 @@ export const resetDeclaration = {
       value: "TOPIC[:P,P]",
       doc: "Topic to reset, optionally with partitions. May be repeated. Default: all topics with committed offsets.",
     },
-    { name: "dry-run", kind: "switch", doc: "Print the new offsets without committing them." },
+    { name: "dry-run", kind: "switch", doc: "Print the old and new offsets without committing." },
     json,
     ...clusterOptions,
   ],

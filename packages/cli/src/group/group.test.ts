@@ -42,6 +42,7 @@ const targets = [
   ["latest", 10],
   ["current", 4],
   ["7", 7],
+  ["10", 10],
   ["+2", 6],
   ["-3", 1],
   ["2001-01-01T00:00:00Z", 0],
@@ -52,7 +53,7 @@ for (const [where, offset] of targets) {
   test(`group reset-offsets --to ${where}: commits the offset, or only prints it with --dry-run`, async () => {
     const rig = await filled();
     const line = `group reset-offsets billing --to ${where}`;
-    const table = `TOPIC   PARTITION  NEW-OFFSET\norders          0  ${String(offset).padStart(10)}\n`;
+    const table = `TOPIC   PARTITION  OLD-OFFSET  NEW-OFFSET\norders          0           4  ${String(offset).padStart(10)}\n`;
     assert.deepEqual(await rig.line(`${line} --dry-run`), { code: 0, out: table, err: "" });
     const offsetNow = async (): Promise<number> =>
       JSON.parse((await rig.line("group describe billing --json")).out)[0].partitions[0].offset;
@@ -62,11 +63,27 @@ for (const [where, offset] of targets) {
   });
 }
 
-test("an offset past the end is clamped to the end offset, with a warning", async () => {
+test("an offset beyond every end, such as a time in milliseconds, changes nothing", async () => {
   const rig = await filled();
-  const { code, out, err } = await rig.line("group reset-offsets billing --to 99 --json");
-  assert.deepEqual(JSON.parse(out), [{ topic: "orders", partition: 0, offset: 10 }]);
-  assert.match(err, /\(99\) is higher than latest.*set to 10/);
+  for (const to of ["11", "1800000000000", "1800000000000 --dry-run"]) {
+    const { code, out, err } = await rig.line(`group reset-offsets billing --to ${to}`);
+    assert.deepEqual({ code, out }, { code: 1, out: "" });
+    assert.match(err, /beyond the end of every selected partition.* is 10\. Write a time as/);
+  }
+  assert.match((await rig.line("group describe billing")).out, /orders +0 +4 /);
+});
+
+test("an offset beyond the end of only some partitions is clamped there, with a warning", async () => {
+  const rig = await filled();
+  await rig.line("topic create empty --partitions 1");
+  const { code, out, err } = await rig.line(
+    "group reset-offsets billing --to 9 --topic orders:0 --topic empty --json",
+  );
+  assert.deepEqual(JSON.parse(out), [
+    { topic: "empty", partition: 0, oldOffset: null, offset: 0 },
+    { topic: "orders", partition: 0, oldOffset: 4, offset: 9 },
+  ]);
+  assert.match(err, /\(9\) is higher than latest.*empty-0.*set to 0/);
   assert.equal(code, 0);
 });
 

@@ -1,13 +1,16 @@
 import {
   ToolAdmin,
+  beyondEndError,
   NothingToShiftError,
   planOffsetReset,
   type Cluster,
-  type NewOffset,
+  type PartitionOutcome,
+  type PlannedReset,
   type ResetTarget,
   type TopicPartition,
 } from "@naru/client/tools";
 import type { Io } from "../io.ts";
+import { nameOf } from "../name-of.ts";
 import {
   resolveTopicArguments,
   parseTopicArgument,
@@ -19,9 +22,10 @@ import { findGroup } from "./find-group.ts";
 import type { ResetOptions } from "./group-options.ts";
 import { parseDurationMs, parseTimeMs } from "./times.ts";
 
-const columns: readonly Column<NewOffset>[] = [
+const columns: readonly Column<PlannedReset>[] = [
   { title: "TOPIC", cell: ({ topic }) => topic },
   { title: "PARTITION", isNumber: true, cell: ({ partition }) => partition },
+  { title: "OLD-OFFSET", isNumber: true, cell: ({ oldOffset }) => oldOffset ?? "-" },
   { title: "NEW-OFFSET", isNumber: true, cell: ({ offset }) => offset },
 ];
 
@@ -32,7 +36,7 @@ export async function resetOffsets(
   io: Io,
 ): Promise<number> {
   const target = targetOf(options.to, services.runtime.clock.nowMs());
-  const plan =
+  const outcome =
     typeof target === "string"
       ? target
       : await withCluster(services, options, (cluster) =>
@@ -41,14 +45,23 @@ export async function resetOffsets(
           if (!(error instanceof NothingToShiftError)) throw error;
           return `--to: found '${options.to}'. ${error.message}. Use earliest, latest or an offset.`;
         });
-  if (typeof plan === "string") {
-    io.err(plan);
+  if (typeof outcome === "string") {
+    io.err(outcome);
     return 1;
   }
 
-  if (options.json) io.out(JSON.stringify(plan, ["topic", "partition", "offset"]));
-  else for (const line of table(columns, plan)) io.out(line);
-  return 0;
+  const { offsets, failures = [] } = outcome;
+  if (options.json) io.out(JSON.stringify(offsets, ["topic", "partition", "oldOffset", "offset"]));
+  else if (offsets.length > 0) for (const line of table(columns, offsets)) io.out(line);
+  for (const failure of failures)
+    io.err(`${nameOf(failure)} was not reset: the broker returned ${failure.error}.`);
+  return failures.length === 0 ? 0 : 1;
+}
+
+interface Outcome {
+  /** The partitions that were reset, or that a dry run would reset. */
+  readonly offsets: readonly PlannedReset[];
+  readonly failures?: readonly PartitionOutcome[];
 }
 
 interface ResetContext {
@@ -56,12 +69,12 @@ interface ResetContext {
   readonly target: ResetTarget;
 }
 
-/** Resets the offsets, unless this is a dry run. Returns the new offsets or an error message. */
+/** Resets the offsets, unless this is a dry run. Returns an error message if nothing changed. */
 async function reset(
   cluster: Cluster,
   { options, target }: ResetContext,
   io: Io,
-): Promise<readonly NewOffset[] | string> {
+): Promise<Outcome | string> {
   const admin = new ToolAdmin(cluster);
   const { name, topic: topics, dryRun } = options;
   const group = await findGroup(admin, name);
@@ -76,24 +89,25 @@ async function reset(
   const partitions = await partitionsOf(admin, { name, isShareGroup }, topics);
   if (typeof partitions === "string") return partitions;
 
-  const { offsets, notes } = await planOffsetReset(cluster, {
-    groupId: name,
-    partitions,
-    target,
-    isShareGroup,
-  });
+  const plan = await planOffsetReset(cluster, { groupId: name, partitions, target, isShareGroup });
+  const beyondEnd = beyondEndError(target, plan);
+  if (beyondEnd !== undefined)
+    return `--to: ${beyondEnd} Write a time as 2026-11-22T08:00:00. To skip all records, use latest.`;
+
+  const { offsets, notes } = plan;
   for (const { text } of notes) io.err(text);
-  if (dryRun) return offsets;
+  if (dryRun) return { offsets };
 
   if (isShareGroup) {
     await admin.resetShareGroup(name, offsets);
-    return offsets;
+    return { offsets };
   }
 
   const outcomes = await admin.alterGroupOffsets(name, offsets);
-  const failed = outcomes.find(({ error }) => error !== "NONE");
-  if (failed === undefined) return offsets;
-  return `${failed.topic}-${failed.partition}: the broker returned ${failed.error}.`;
+  return {
+    offsets: offsets.filter((_, index) => outcomes[index]!.error === "NONE"),
+    failures: outcomes.filter(({ error }) => error !== "NONE"),
+  };
 }
 
 async function partitionsOf(

@@ -6,6 +6,7 @@ import {
   alterConsumerGroupOffsetsOf,
   offsetsIn,
   type GroupOffset,
+  type OffsetToAlter,
 } from "./consumer-group-offsets.ts";
 import { groupCoordinator } from "./consumer-groups.ts";
 import { missingGroupError, throwGroupError, withCoordinator } from "./coordinator.ts";
@@ -40,14 +41,12 @@ export interface Committer {
 export function alterGroupOffsets(
   cluster: Cluster,
   groupId: string,
-  offsets: readonly (TopicPartition & { readonly offset: number })[],
+  offsets: readonly OffsetToAlter[],
   committer: Committer = { memberId: "", generationId: -1 },
 ): Promise<PartitionOutcome[]> {
   const member = { groupId, groupInstanceId: null, ...committer };
-  // An offset that was read from the group also has the leader epoch and metadata of that commit.
-  const offsetsOnly = offsets.map(({ topic, partition, offset }) => ({ topic, partition, offset }));
   const call = alterConsumerGroupOffsetsOf(cluster, groupId, { member });
-  return partitionOutcomes(cluster, groupId, offsetsOnly, call);
+  return partitionOutcomes(cluster, groupId, offsets, call);
 }
 
 /** Retries the whole idempotent request after a transient coordinator error. */

@@ -98,7 +98,7 @@ test("a share group shifts from the end of the log only if it has no lag", async
     cluster.on(apis.ListOffsets, from3To20);
     const request = { groupId: "g", partitions: [topicPartition], target, isShareGroup: true };
     const { offsets } = await cluster.run(planOffsetReset(cluster.client(), request));
-    assert.deepEqual(offsets, [
+    assert.partialDeepStrictEqual(offsets, [
       { ...topicPartition, startOffset: 3, endOffset: 20, committed, offset },
     ]);
   }

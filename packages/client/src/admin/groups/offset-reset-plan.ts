@@ -1,5 +1,7 @@
 // Plans an offset reset by the rules of kafka-consumer-groups --reset-offsets. Every front end uses
 // it: that tool, `naru group`, both Streams reset commands and the console. It commits nothing.
+import { ZERO_UUID } from "@naru/protocol";
+import type { ClusterView } from "../../cluster/cluster-view.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { PartialFailureError } from "../../partial-failure-error.ts";
@@ -7,6 +9,7 @@ import { Admin } from "../admin.ts";
 import { comparePartitions, nameOfPartition } from "../calls/by-topic.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import type { OffsetQuery } from "../partitions/list-offsets.ts";
+import { consumerResetEffect, shareResetEffect, type ResetEffect } from "./reset-effect.ts";
 
 /** An offset to commit for a partition. */
 export interface NewOffset extends TopicPartition {
@@ -38,9 +41,15 @@ interface PartitionOffsets extends TopicPartition {
   readonly endOffset: number;
 }
 
+/** A partition's offsets before and after the reset. */
+export interface PlannedReset extends PartitionOffsets, NewOffset, ResetEffect {
+  /** The offset that undoes the reset without skipping a record, or null without a commit. */
+  readonly oldOffset: number | null;
+}
+
 /** The new offsets, sorted by partition, and Kafka's message for each that had to be adjusted. */
 export interface ResetPlan {
-  readonly offsets: readonly (PartitionOffsets & NewOffset)[];
+  readonly offsets: readonly PlannedReset[];
   readonly notes: { readonly isWarning: boolean; readonly text: string }[];
 }
 
@@ -76,32 +85,65 @@ export async function planOffsetReset(
   const listed = await currentOffsets(admin, request, options);
   const current = new Map(listed.map((each) => [nameOfPartition(each), each]));
 
+  const view = await cluster.refresh([...new Set(partitions.map(({ topic }) => topic))]);
+
   const notes: ResetPlan["notes"] = [];
   const offsets = partitions.map(({ topic, partition }, index) => {
     const [startOffset, endOffset] = [starts[index]!, ends[index]!];
-    const { offset: stored = null, lag = -1 } =
-      current.get(nameOfPartition({ topic, partition })) ?? {};
+    const commit = current.get(nameOfPartition({ topic, partition }));
+    const { offset: stored = null, lag = -1 } = commit ?? {};
     // A share group's stored start offset trails its last acknowledgement.
     const committed = stored === null || lag < 0 ? stored : Math.max(stored, endOffset - lag);
     // A group with lag shifts from its stored start offset, because any later record may be
     // unacknowledged.
-    const origin = lag === 0 && target.to === "shift" ? committed : stored;
+    const oldOffset = lag === 0 ? committed : stored;
+    const origin = target.to === "shift" ? oldOffset : stored;
     const before = { topic, partition, committed: origin, startOffset, endOffset };
-    return {
-      ...before,
-      committed,
-      offset: newOffset(target, before, offsetsAtTime[index] ?? -1, notes),
-    };
+    const offset = newOffset(target, before, offsetsAtTime[index] ?? -1, notes);
+
+    const move = { offset, startOffset, endOffset };
+    const effect = request.isShareGroup
+      ? shareResetEffect(move, commit)
+      : consumerResetEffect(move, commit, {
+          ids: { clusterId: view.clusterId, topicId: topicIdOf(view, topic) },
+          keepsCompleted: !isReplay(target, offset - (stored ?? offset)),
+        });
+    return { ...before, committed, oldOffset, offset, ...effect };
   });
 
   return { offsets, notes };
+}
+
+/**
+ * Returns an error message if the target is an offset beyond the end of every partition, such as a
+ * time in milliseconds. Kafka's tools accept it, and skip all records.
+ */
+export function beyondEndError(target: ResetTarget, { offsets }: ResetPlan): string | undefined {
+  const highest = offsets.reduce((max, { endOffset }) => Math.max(max, endOffset), 0);
+  if (target.to !== "offset" || target.offset <= highest) return undefined;
+  return (
+    `Offset ${target.offset} is beyond the end of every selected partition. ` +
+    `The highest end offset is ${highest}.`
+  );
+}
+
+/** Returns undefined if the broker does not support topic IDs. */
+function topicIdOf({ topics }: ClusterView, topic: string): string | undefined {
+  const topicId = topics.get(topic)?.topicId;
+  return topicId === ZERO_UUID ? undefined : topicId;
+}
+
+/** Whether a move by `distance` requests all later records, including the completed ones. */
+function isReplay(target: ResetTarget, distance: number): boolean {
+  if (target.to === "earliest" || (target.to === "shift" && target.by < 0)) return true;
+  return target.to === "offset" || target.to === "time" ? distance <= 0 : distance < 0;
 }
 
 async function currentOffsets(
   admin: Admin,
   { groupId, isShareGroup = false }: ResetRequest,
   options: AdminCallOptions,
-): Promise<(NewOffset & { readonly lag?: number })[]> {
+): Promise<(NewOffset & { readonly lag?: number; readonly metadata?: string | null })[]> {
   if (!isShareGroup) return admin.listConsumerGroupOffsets(groupId, options);
   const offsets = await admin.listShareGroupOffsets(groupId, options);
   return offsets
