@@ -1,4 +1,5 @@
 import type { DeadLetterFilter } from "@naru/listener";
+import type { Io } from "../io.ts";
 
 interface FilterFlags {
   readonly key: string | undefined;
@@ -28,4 +29,21 @@ export function filterOf({ key, error, at, limit }: FilterFlags): DeadLetterFilt
 export function noDeadLettersText(topic: string, { key, error, at }: FilterFlags): string {
   const hasFilter = (key ?? error ?? at[0]) !== undefined;
   return `${topic} has no ${hasFilter ? "matching" : "pending"} dead letters.`;
+}
+
+/**
+ * Returns the exit code after `count` dead letters were selected, and reports missing ones. `--at`
+ * and `--key` name particular records, so it is a failure if they are not pending.
+ */
+export function exitCodeAfter(count: number, { key, at, limit }: FilterFlags, io: Io): number {
+  const namedCount = at.length > 0 ? new Set(at).size : Number(key !== undefined);
+  const expectedCount = Math.min(namedCount, limit ?? Infinity);
+  if (count >= expectedCount) return 0;
+
+  if (count > 0)
+    io.err(
+      `--at: only ${count} of ${expectedCount} positions matched a pending dead letter. ` +
+        "Run 'naru dlt show' to list the pending ones.",
+    );
+  return 1;
 }

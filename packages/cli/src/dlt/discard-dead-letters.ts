@@ -3,10 +3,10 @@ import type { Io } from "../io.ts";
 import { isConfirmed } from "../is-confirmed.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { DiscardOptions } from "./dlt-options.ts";
-import { filterOf, noDeadLettersText } from "./dead-letter-filter.ts";
+import { exitCodeAfter, filterOf, noDeadLettersText } from "./dead-letter-filter.ts";
 import { deadLetterCountText } from "./count-text.ts";
 
-/** Runs `dlt discard`. Returns 0 if no matching dead letters remain, or after a dry run. */
+/** Runs `dlt discard`. Returns 0 if the requested records were discarded, or would be. */
 export async function discardDeadLetters(
   options: DiscardOptions,
   services: Services,
@@ -48,5 +48,5 @@ export async function discardDeadLetters(
     io.out(
       `${dryRun ? "Would discard" : "Discarded"} ${deadLetterCountText(count)} from ${topic}.`,
     );
-  return 0;
+  return exitCodeAfter(count, options, io);
 }

@@ -85,6 +85,7 @@ export const redriveDeclaration = {
     "joins the group TOPIC.redrive as a lock, which takes group.initial.rebalance.delay.ms. A " +
     "selection that does not fit in 4,096 characters of offset metadata fails with TOO_SCATTERED " +
     "before anything is sent. Select fewer records, or all.\n\n" +
+    "The exit code is 1 if a record that --at or --key names is not pending.\n\n" +
     "The command needs the ACL Read on the dead-letter topic and on that group, and Write on the " +
     "destination. Without Describe on the destination's consumer group, it needs --to.",
   arguments: [topic],
@@ -123,7 +124,8 @@ export const discardDeclaration = {
   name: "dlt discard",
   summary: "Mark dead letters as handled without retrying them.",
   details:
-    "The records remain in the topic until its retention expires, but the dlt commands skip them.",
+    "The records remain in the topic until its retention expires, but the dlt commands skip them. " +
+    "The exit code is 1 if a record that --at or --key names is not pending.",
   arguments: [topic],
   options: [
     ...filters,

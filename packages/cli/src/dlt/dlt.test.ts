@@ -60,6 +60,35 @@ test("dlt discard prompts for confirmation and accepts only yes", async () => {
   assert.equal(yes.out, "Discarded 2 dead letters from mail-dlt.\n");
 });
 
+test("the exit code is 1 if a named dead letter is not pending, and 0 if there is no work", async () => {
+  const rig = await rigWithDeadLetters();
+  for (const [line, code, message] of [
+    [`redrive ${DLT} --to mail --at 0:7`, 1, /no matching/],
+    [`redrive ${DLT} --to mail --key k7 --json`, 1, /^$/],
+    [`discard ${DLT} --yes --key k7`, 1, /no matching/],
+    [`show ${DLT} --at 0:7`, 1, /no matching/],
+    [`show ${DLT} --key k7`, 0, /no matching/],
+    [`redrive ${DLT} --to mail --error Timeout`, 0, /no matching/],
+    [`discard ${DLT} --dry-run --at 0:0 --at 0:1 --limit 1`, 0, /^$/],
+    [`redrive ${DLT} --to mail --at 0:0 --at 0:7`, 1, /only 1 of 2 positions/],
+    [`discard ${DLT} --yes --at 0:0 --at 0:1`, 1, /only 1 of 2 positions/],
+    [`redrive ${DLT} --to mail`, 0, /no pending/],
+  ] as const) {
+    const result = await rig.line(`dlt ${line}`);
+    assert.equal(result.code, code, line);
+    assert.match(result.err, message, line);
+  }
+});
+
+test("an interrupted dlt command exits with 1", async () => {
+  const rig = await rigWithDeadLetters();
+  for (const line of [`show ${DLT}`, `redrive ${DLT} --to mail`, `discard ${DLT} --yes`]) {
+    const stop = (rig.stop = new AbortController());
+    rig.sim.clock.schedule(1, () => stop.abort());
+    assert.equal((await rig.line(`dlt ${line}`)).code, 1, line);
+  }
+});
+
 const failures = [
   [
     `dlt redrive ${DLT}`,

@@ -2,10 +2,10 @@ import { deadLetters } from "@naru/listener";
 import type { Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { RedriveOptions } from "./dlt-options.ts";
-import { filterOf, noDeadLettersText } from "./dead-letter-filter.ts";
+import { exitCodeAfter, filterOf, noDeadLettersText } from "./dead-letter-filter.ts";
 import { deadLetterCountText } from "./count-text.ts";
 
-/** Runs `dlt redrive`. Returns 0 if all matching records were sent, or if none matched. */
+/** Runs `dlt redrive`. Returns 0 if the requested records were sent, or would be. */
 export async function redriveDeadLetters(
   options: RedriveOptions,
   services: Services,
@@ -40,5 +40,5 @@ export async function redriveDeadLetters(
       "Redriven records arrive after newer records of the same key, and can overwrite their results.",
     );
   }
-  return 0;
+  return exitCodeAfter(count, options, io);
 }

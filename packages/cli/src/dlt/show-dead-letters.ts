@@ -5,8 +5,9 @@ import { isoTime } from "../group/times.ts";
 import { escapeLine, type Io } from "../io.ts";
 import { nameOf } from "../name-of.ts";
 import { withKafka, type Services } from "../services.ts";
+import { deadLetterCountText } from "./count-text.ts";
 import type { ShowOptions } from "./dlt-options.ts";
-import { filterOf, noDeadLettersText } from "./dead-letter-filter.ts";
+import { exitCodeAfter, filterOf, noDeadLettersText } from "./dead-letter-filter.ts";
 
 /** Runs `dlt show`. Returns 0 even if no dead letters are pending. */
 export async function showDeadLetters(
@@ -31,13 +32,15 @@ export async function showDeadLetters(
     }
   });
 
-  if (services.stop.aborted) {
-    io.err("The command was interrupted. The output is incomplete.");
+  if (io.outputEnded.aborted) return 0;
+  if (signal.aborted) {
+    io.err(`Interrupted after ${deadLetterCountText(count)}. More may be pending.`);
     return 1;
   }
 
-  if (count === 0 && !signal.aborted) io.err(noDeadLettersText(topic, options));
-  return 0;
+  if (count === 0) io.err(noDeadLettersText(topic, options));
+  // An empty result answers the question whether a key has dead letters.
+  return exitCodeAfter(count, { ...options, key: undefined }, io);
 }
 
 function jsonOf({ record, origin, tries, failure }: DeadLetter): object {
