@@ -319,7 +319,7 @@ test("slow consumers are suspected after rebalances only if the group has member
   for (const members of [0, 1]) {
     const model = new ModelledGroup();
     model.simulate(10, { in: 40, out: 10 });
-    model.group.rebalancesMs.push(...Array.from({ length: 5 }, () => model.nowMs));
+    model.group.rebalancesMs.push(...Array.from({ length: 5 }, () => model.nowMs + 9_000));
 
     const { cause, suspects } = model.simulate(1 / 6, { in: 40, out: 10, members });
     assert.equal(cause.kind, "rebalances");
