@@ -19,7 +19,13 @@ export const packageLayers: Layers = {
   "@naru/nestjs": [...basePackages, "@naru/client", "@naru/listener"],
   "@naru/monitor": [...basePackages, "@naru/client"],
   "@naru/schema-registry": [...basePackages, "@naru/client"],
-  "@naru/console": [...basePackages, "@naru/client", "@naru/monitor", "@naru/schema-registry"],
+  "@naru/console": [
+    ...basePackages,
+    "@naru/client",
+    "@naru/listener",
+    "@naru/monitor",
+    "@naru/schema-registry",
+  ],
   "@naru/testing": [...basePackages, "@naru/broker", "@naru/client", "@naru/schema-registry"],
   "@naru/lab": [...basePackages, "@naru/client", "@naru/monitor"],
   naru: [

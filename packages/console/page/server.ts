@@ -37,10 +37,10 @@ type Queries = QueryTypes & { session: [object, Session] };
 export async function runQuery<Name extends keyof Queries>(
   name: Name,
   input: Queries[Name][0],
+  signal?: AbortSignal,
 ): Promise<Queries[Name][1]> {
-  return (
-    await request(`${name}?${new URLSearchParams(input as Record<string, string>).toString()}`)
-  ).json();
+  const query = new URLSearchParams(input as Record<string, string>).toString();
+  return (await request(`${name}?${query}`, undefined, signal)).json();
 }
 
 export async function runMutation<Name extends keyof MutationTypes>(

@@ -1,4 +1,5 @@
 import type { Monitor } from "@naru/monitor";
+import { LinkedAbortController } from "@naru/runtime";
 import { Hono, type Context } from "hono";
 import { bodyLimit } from "hono/body-limit";
 import type { MutationTypes, QueryTypes, SearchEvent, Session } from "./api.ts";
@@ -7,6 +8,7 @@ import { errorResponse } from "./error-response.ts";
 import { brokerMetrics, brokers, configs } from "./handlers/brokers.ts";
 import { deleteGroup, group, groups, history, resetOffsets, resetPlan } from "./handlers/groups.ts";
 import { produce, produceAgain, record, RECORD_BYTES_MAX } from "./handlers/records.ts";
+import { redrive, redrivePlan } from "./handlers/redrive.ts";
 import { subject, subjects, topicSubjects } from "./handlers/schemas.ts";
 import { search } from "./handlers/search.ts";
 import {
@@ -49,6 +51,10 @@ const queries: RouteTable<QueryTypes> = {
   configs: [configs, "DESCRIBE_CONFIGS for $type $name"],
   resetPlan: [resetPlan, "DESCRIBE on group $group and its topics"],
   record: [record, READ_TOPIC],
+  redrivePlan: [
+    redrivePlan,
+    `${READ_TOPIC}, and DESCRIBE on group $topic.redrive and on the destination topic`,
+  ],
   topicSubjects: [topicSubjects],
   subjects: [subjects],
   subject: [subject],
@@ -63,6 +69,7 @@ const mutations: RouteTable<MutationTypes> = {
   deleteGroup: [deleteGroup, "DELETE on group $group"],
   produce: [produce, "WRITE on topic $topic"],
   produceAgain: [produceAgain, "READ and WRITE on topic $topic"],
+  redrive: [redrive, `${READ_TOPIC} and on group $topic.redrive, and WRITE on topic $to`],
   resetOffsets: [resetOffsets, "READ on group $group and its topics"],
 };
 
@@ -150,7 +157,8 @@ function addSearch(app: Hono, deps: ApiDependencies): void {
   let searchCount = 0;
   const lineOf = (event: SearchEvent): Buffer => Buffer.from(`${JSON.stringify(event)}\n`);
 
-  async function* linesOf(call: HandlerContext): AsyncGenerator<Buffer> {
+  async function* linesOf(call: HandlerContext, sessionEnd?: AbortSignal): AsyncGenerator<Buffer> {
+    const stop = new LinkedAbortController(call.signal, sessionEnd);
     searchCount += 1;
     try {
       if (searchCount > SEARCHES_MAX)
@@ -158,18 +166,24 @@ function addSearch(app: Hono, deps: ApiDependencies): void {
           429,
           `${SEARCHES_MAX} searches are already running. Stop one and try again.`,
         );
-      for await (const event of search(call)) yield lineOf(event);
+      for await (const event of search({ ...call, signal: stop.signal })) {
+        stop.signal.throwIfAborted();
+        yield lineOf(event);
+      }
     } catch (error) {
+      const cause = sessionEnd?.aborted ? unauthenticatedError() : error;
       if (!call.signal.aborted)
-        yield lineOf({ error: errorResponse(error, aclText(READ_TOPIC, call)).message });
+        yield lineOf({ error: errorResponse(cause, aclText(READ_TOPIC, call)).message });
     } finally {
+      stop.unlink();
       searchCount -= 1;
     }
   }
 
   app.post("/records", async (c) => {
+    const sessionEnd = deps.sessions.endSignalOf(c);
     const call = await handlerContextOf(c, deps);
-    const lines = linesOf(call);
+    const lines = linesOf(call, sessionEnd);
     call.signal.addEventListener("abort", () => void lines.return(undefined));
     // Disable nginx's response buffering, which would delay the streamed lines.
     return c.body(ReadableStream.from(lines), 200, {

@@ -29,6 +29,8 @@ export interface QueryTypes {
     PlannedOffset[],
   ];
   record: [RecordLocation & Formats, RecordDetail];
+  /** null for a dead letter that is not pending. */
+  redrivePlan: [RecordLocation, RedrivePlan | null];
   topicSubjects: [{ topic: string }, TopicSubjects];
   subjects: [object, string[]];
   subject: [{ subject: string; version: string; base: string }, SubjectDetail];
@@ -56,7 +58,8 @@ export interface MutationTypes {
     RecordLocation,
   ];
   produceAgain: [RecordLocation, RecordLocation];
-  resetOffsets: [{ group: string; offsets: RecordLocation[] }, null];
+  redrive: [RecordLocation & { to: string }, null];
+  resetOffsets: [{ group: string; offsets: PlannedOffset[] }, null];
 }
 
 /** The subjects that are registered for a topic's keys and values. */
@@ -185,6 +188,23 @@ export interface RecordLocation {
 export interface PlannedOffset extends RecordLocation {
   readonly committed: number | null;
   readonly endOffset: number;
+  /** Whether the records that a listener completed beyond the new offset stay completed. */
+  readonly keepsCompleted: boolean;
+  readonly skippedCount: number;
+  readonly reprocessedCount: number;
+  /** Whether the two counts may be lower. */
+  readonly isUpperBound: boolean;
+}
+
+/** Where a redrive sends a dead letter. */
+export interface RedrivePlan {
+  readonly to: string;
+  /** Whether `to` is a retry topic of the group that failed, and not the source topic. */
+  readonly isRetryTopic: boolean;
+  /** The equivalent CLI command. */
+  readonly command: string;
+  /** Whether the command also needs the user's `--command-config`. */
+  readonly needsCredentials: boolean;
 }
 
 /**
@@ -229,6 +249,8 @@ export interface SearchEvent {
   readonly progress?: { readonly done: number; readonly total: number };
   /** Describes data that was skipped, and why. */
   readonly warning?: string;
+  /** Set with the warning about partitions that cannot be searched. */
+  readonly isIncomplete?: boolean;
   /** Set when the page is complete, to the unread ranges from which the next page continues. */
   readonly rest?: readonly OffsetRange[];
   readonly error?: string;
@@ -264,8 +286,6 @@ export interface RecordDetail extends ShownRecord {
     readonly offset: number | undefined;
     readonly groupId: string | undefined;
     readonly error: string | undefined;
-    /** The CLI command that redrives the record. */
-    readonly redrive: string;
   } | null;
 }
 

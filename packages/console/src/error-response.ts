@@ -1,4 +1,4 @@
-import { isErrorNamed, messageOf } from "@naru/runtime";
+import { isError, isErrorNamed, messageOf } from "@naru/runtime";
 import { HTTPException } from "hono/http-exception";
 
 /** Returns the HTTP status and message for an error. A 403 message names `requiredAcl`. */
@@ -10,7 +10,7 @@ export function errorResponse(
   const error = isErrorNamed(thrown, "PartialFailureError") ? thrown.cause : thrown;
   const { code, retriable } = error as { code?: unknown; retriable?: boolean };
   const message = messageOf(error);
-  if (String(code).endsWith("AUTHORIZATION_FAILED")) {
+  if (isAuthorizationFailure(error)) {
     return {
       status: 403,
       message:
@@ -20,4 +20,11 @@ export function errorResponse(
     };
   }
   return { status: code === undefined ? 500 : retriable === true ? 503 : 400, message };
+}
+
+/** A redrive wraps the error of its producer. */
+function isAuthorizationFailure(error: unknown): boolean {
+  const { code, cause } = error as { code?: unknown; cause?: unknown };
+  if (String(code).endsWith("AUTHORIZATION_FAILED")) return true;
+  return isError(cause) && isAuthorizationFailure(cause);
 }

@@ -49,6 +49,11 @@ export class Input {
     );
   }
 
+  /** Returns whether a field is present and has another value than `value`. */
+  differsFrom(name: string, value: unknown): boolean {
+    return this.#fields[name] !== undefined && this.#fields[name] !== value;
+  }
+
   list(name: string): Input[] {
     const value = this.#fields[name] ?? [];
     return Array.isArray(value)
@@ -57,7 +62,10 @@ export class Input {
   }
 
   pairs(name: string): [string, string][] {
-    return this.list(name).map((pair) => [pair.text("name"), pair.text("value")]);
+    return this.list(name).map((pair) => [
+      pair.text("name") || pair.#reject("name", "a name"),
+      pair.text("value"),
+    ]);
   }
 
   /** Returns the name of a topic or group, if the user has typed it as a confirmation. */

@@ -15,6 +15,12 @@ const SESSION_MS = 12 * HOUR_MS;
 const SESSIONS_MAX = 200;
 const CONCURRENT_LOGINS_MAX = 8;
 
+interface OpenSession {
+  readonly caller: Caller;
+  readonly expiry: Timer;
+  readonly end: AbortController;
+}
+
 /**
  * Authenticates requests. A session is a bearer token rather than a cookie, because a browser sends
  * the cookies of `localhost` to every port, and so to every other local server.
@@ -23,7 +29,7 @@ export class Sessions {
   readonly kind: Session["login"];
   readonly #defaultCaller: Caller;
   readonly #options: LoginOptions;
-  readonly #sessions = new Map<string, { readonly caller: Caller; readonly expiry: Timer }>();
+  readonly #sessions = new Map<string, OpenSession>();
   readonly #basicKey = randomBytes(32);
   #loginCount = 0;
 
@@ -39,6 +45,11 @@ export class Sessions {
     return this.kind === "none" || this.#isToken(bearerOf(c))
       ? this.#defaultCaller
       : this.#sessions.get(this.#idOf(c))?.caller;
+  }
+
+  /** Returns a signal that aborts when the request's session ends, if it has a session. */
+  endSignalOf(c: Context): AbortSignal | undefined {
+    return this.#sessions.get(this.#idOf(c))?.end.signal;
   }
 
   /**
@@ -72,6 +83,7 @@ export class Sessions {
     void this.#endSession(id);
     this.#sessions.set(id, {
       caller,
+      end: new AbortController(),
       expiry: caller.kafka.runtime.clock.schedule(SESSION_MS, () => void this.#endSession(id)),
     });
     if (this.#sessions.size > SESSIONS_MAX)
@@ -126,6 +138,7 @@ export class Sessions {
     const session = this.#sessions.get(id);
     this.#sessions.delete(id);
     session?.expiry.cancel();
+    session?.end.abort();
     if (session?.caller !== this.#defaultCaller) await session?.caller.kafka.close();
   }
 

@@ -98,9 +98,11 @@ test("remote access requires a token, logout ends the session, and read-only mod
   assert.deepEqual(await statuses(), [401, 401, 401, 401]);
   await page.logIn("", token);
   assert.deepEqual(await statuses(), [200, 200, 200, 403]);
-  for (const name of ["emptyTopic", "deleteGroup"])
+  for (const name of ["emptyTopic", "deleteGroup", "redrive"])
     assert.match(await (await page.post(name, {})).text(), /--read-only/);
+  const liveSearch = await page.post("records", { topic: "orders", from: "live" });
   await page.post("logOut", {});
+  assert.match(await liveSearch.text(), /"error":"Authentication is required\."}\n$/);
   assert.deepEqual(await statuses(), [401, 401, 401, 401]);
 });
 
@@ -192,6 +194,38 @@ test(
       const response = await page.post(name, { topic: "orders", group: "orders", typed: "orders" });
       assert.match(await response.text(), /requires DELETE on (topic|group) orders/);
     }
+  },
+);
+
+test(
+  "a redrive needs the user's own ACLs, and a rejected one leaves the letter pending",
+  slow,
+  async () => {
+    const letter = { topic: "orders-dlt", partition: 0, offset: 0, to: "orders" };
+    await admin.createTopic({ name: letter.topic });
+    const headers = { "kafka_dlt-original-topic": "orders" };
+    await kafka.producer().send({ topic: letter.topic, value: "x", headers });
+    const alice = {
+      principal: "User:alice",
+      host: "*",
+      permissionType: "allow",
+      patternType: "literal",
+    } as const;
+    await admin.createAcls([
+      { ...alice, operation: "read", resourceType: "topic", resourceName: letter.topic },
+      { ...alice, operation: "read", resourceType: "group", resourceName: "orders-dlt.redrive" },
+    ]);
+    await using running = await start({ logIn: () => broker.clientOptions("alice") });
+    const page = await new ConsoleClient(running.url).logIn("alice", "wonderland");
+
+    const response = await page.post("redrive", letter);
+    assert.match(await response.text(), /requires .* WRITE on topic orders/);
+    assert.equal(response.status, 403);
+    assert.partialDeepStrictEqual(await page.query("redrivePlan", letter), {
+      to: "orders",
+      needsCredentials: true,
+    });
+    assert.deepEqual((await page.search({ topic: "orders" })).values, ["x"]);
   },
 );
 

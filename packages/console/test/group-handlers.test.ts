@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { encodeOffsetMetadata } from "@naru/client/parts";
 import { slow } from "@naru/harness/test-size";
 import type { LagHistory } from "@naru/monitor/words";
 import type { RecordLocation } from "../src/api.ts";
@@ -36,6 +37,7 @@ test("a reset preview covers only the selected partitions, and commits nothing",
       assert.equal(textOf(await preview(fields)), planned);
 
     await assert.rejects(preview({ partition: "2" }), { status: 404 });
+    await assert.rejects(preview({ to: "offset", value: 21 }), { status: 400 });
     assert.equal(textOf(await admin.listConsumerGroupOffsets("shop")), COMMITTED);
   }));
 
@@ -61,13 +63,37 @@ test("a reset commits only the given offsets, and only if the group has no membe
     );
   }));
 
+test("a reset keeps completed records only if its preview did, and rejects an outdated preview", () =>
+  withConsole(async ({ admin, request }) => {
+    const done = [{ from: 4, to: 9 }];
+    const preview = async (fields: object) => {
+      const commit = { topic: "refunds", partition: 0, offset: 0 };
+      await admin.alterConsumerGroupOffsets("keys", [
+        { ...commit, metadata: encodeOffsetMetadata(0, done) },
+      ]);
+      return resetPlan(await request({ group: "keys", value: 1, ...fields }));
+    };
+
+    for (const [to, metadata] of [
+      ["earliest", ""],
+      ["shift", encodeOffsetMetadata(1, done)],
+    ]) {
+      const reset = await request({ group: "keys", offsets: await preview({ to }) });
+      await resetOffsets(reset);
+      assert.partialDeepStrictEqual(await admin.listConsumerGroupOffsets("keys"), [{ metadata }]);
+      if (to === "shift") await assert.rejects(resetOffsets(reset), { status: 409 });
+    }
+  }));
+
 test("a reset of a share group moves its start offset", () =>
   withConsole(async ({ admin, request }) => {
     const topicPartition = { topic: "refunds", partition: 0 };
     await admin.alterShareGroupOffsets("workers", [{ ...topicPartition, startOffset: 11 }]);
 
     const offsets = await resetPlan(await request({ group: "workers", to: "shift", value: 3 }));
-    assert.deepEqual(offsets, [{ ...topicPartition, committed: 11, endOffset: 20, offset: 14 }]);
+    assert.partialDeepStrictEqual(offsets, [
+      { ...topicPartition, committed: 11, endOffset: 20, offset: 14 },
+    ]);
 
     await resetOffsets(await request({ group: "workers", offsets }));
     assert.partialDeepStrictEqual(await admin.listShareGroupOffsets("workers"), [

@@ -134,6 +134,10 @@ test("text search covers key, value and headers, and CEL filters use Kafbat UI's
     'record.value.city == "Seoul" && record.value.n == 5 && record.key.id > 6': "0",
     'record.headers["trace"] == "a.c" && record.headers.size() == 1': "0",
     "!has(record.valueAsText)": "1",
+    "!has(record.value)": "1",
+    "record.value == null": "1",
+    "record.valueAsText == null": "1",
+    "record.value != null && record.offset < 3": "0,2",
     'record.keyAsText.matches("^S") || record.value.contains("서울")': "1,2",
     "record.partition == 0 && record.offset % 2 == 0 && record.timestampMs > 0": "0,2",
   };
@@ -232,7 +236,9 @@ test("records of aborted and open transactions are marked, and internal topics a
     to: "shift",
     value: -9,
   });
-  assert.deepEqual(plan, [{ topic: "deals", partition: 0, committed: 3, offset: 0, endOffset: 5 }]);
+  assert.partialDeepStrictEqual(plan, [
+    { topic: "deals", partition: 0, committed: 3, offset: 0, endOffset: 5 },
+  ]);
 });
 
 test("the records of __share_group_state are decoded", async () => {

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { INTERNAL_TOPICS } from "@naru/client/tools";
 import { withConsole } from "./handlers.fixture.ts";
 import {
   addPartitions,
@@ -26,13 +27,33 @@ test("a topic is deleted only if the confirmation matches its name", () =>
     await assert.rejects(topic(await request({ topic: "refunds" })), { status: 404 });
   }));
 
-test("a coordinator's topic cannot be deleted or extended", () =>
+test("no action destroys the state of an internal topic", () =>
   withConsole(async ({ request }) => {
-    for (const name of ["__consumer_offsets", "__transaction_state", "__share_group_state"]) {
-      const call = await request({ topic: name, typed: name, partitions: 70 });
-      await assert.rejects(deleteTopic(call), { status: 403 });
-      await assert.rejects(addPartitions(call), { status: 403 });
+    for (const name of INTERNAL_TOPICS.keys()) {
+      const fields = { topic: name, typed: name, partitions: 70, key: "cleanup.policy" };
+      for (const handle of [deleteTopic, emptyTopic, addPartitions, createTopic])
+        await assert.rejects(handle(await request(fields)), { status: 403 });
+      for (const value of ["delete", "compact,delete", "", null])
+        await assert.rejects(configureTopic(await request({ ...fields, value })), { status: 403 });
     }
+  }));
+
+test("an internal topic can be created as compacted, tuned and repaired", () =>
+  withConsole(async ({ admin, request }) => {
+    const name = "_schemas";
+    const configs = [{ name: "cleanup.policy", value: "compact" }];
+    await assert.rejects(createTopic(await request({ topic: name, partitions: 2, configs })), {
+      status: 403,
+    });
+    await createTopic(await request({ topic: name, partitions: 1, configs }));
+    const resource = { type: "topic", name } as const;
+    await admin.incrementalAlterConfigs([{ ...resource, set: { "cleanup.policy": "delete" } }]);
+
+    await configureTopic(await request({ topic: name, key: "cleanup.policy", value: "compact" }));
+    await configureTopic(await request({ topic: name, key: "segment.ms", value: "8000" }));
+    await configureTopic(await request({ topic: name, key: "segment.ms", value: null }));
+    const [described] = await admin.describeConfigs([resource]);
+    assert.equal(described!.entries.get("cleanup.policy")?.value, "compact");
   }));
 
 test("a topic is created and extended, and a null value resets only its own configuration key", () =>

@@ -161,6 +161,9 @@ export const korean = {
     "{0} 그룹과 오프셋이 영구 삭제됩니다. 이후 컨슈머가 레코드를 건너뛰거나 다시 처리할 수 있습니다.",
   "Offsets can be reset only while the group is empty. Stop its consumers first.":
     "그룹이 비어 있을 때만 오프셋을 재설정할 수 있습니다. 먼저 컨슈머를 멈추세요.",
+  "at most {0}": "최대 {0}",
+  "In a partition without a commit, all records before the new offset count as skipped.":
+    "커밋이 없는 파티션에서는 새 오프셋 앞의 모든 레코드를 건너뛰는 것으로 계산합니다.",
   "Records to skip: {0}. Records to reprocess: {1}.": "{0}건을 건너뛰고 {1}건을 다시 읽습니다.",
 
   Topic: "토픽",
@@ -260,6 +263,10 @@ export const korean = {
   Listening: "수신 중",
   Stop: "중지",
   "Shown: {0}": "{0}건 표시",
+  "Failed. Shown: {0}": "실패함. {0}건 표시",
+  "Incomplete. Shown: {0}": "일부만 검색함. {0}건 표시",
+  "The search is incomplete, so matching records may exist.":
+    "검색이 끝까지 수행되지 않아 일치하는 레코드가 있을 수 있습니다.",
   "Stopped. Shown: {0}": "중지됨. {0}건 표시",
   "{0} of {1} read": "{1}건 중 {0}건 읽음",
   "Waiting for new records…": "새 레코드를 기다리는 중…",
@@ -275,7 +282,21 @@ export const korean = {
   "Dead letter": "데드 레터",
   Origin: "원래 위치",
   "Failed with": "실패 원인",
-  "To retry this record:": "다시 처리하려면:",
+  Redrive: "재처리",
+  "To redrive it from the command line:": "명령줄에서 재처리하려면:",
+  "Add --command-config with the file that has your credentials.":
+    "인증 정보가 담긴 파일을 --command-config로 지정하세요.",
+  "Sends the record to the first retry topic of its group, and marks this dead letter as handled.":
+    "레코드를 해당 그룹의 첫 번째 재시도 토픽으로 보내고, 이 데드 레터를 처리 완료로 표시합니다.",
+  "Sends the record to its source topic, where every consumer group receives it, and marks this dead letter as handled.":
+    "레코드를 원래 토픽으로 보내고, 이 데드 레터를 처리 완료로 표시합니다. 그 토픽의 모든 컨슈머 그룹이 이 레코드를 받습니다.",
+  "It arrives after newer records of the same key, and can overwrite their results.":
+    "같은 키의 더 새로운 레코드보다 나중에 도착하므로 그 결과를 덮어쓸 수 있습니다.",
+  "Sent to {0} and marked as handled.": "{0} 토픽으로 보내고 처리 완료로 표시했습니다.",
+  "Not pending. This record was redriven or discarded, or is not committed.":
+    "처리 대기 중이 아닙니다. 이미 재처리 또는 폐기되었거나 커밋되지 않은 레코드입니다.",
+  "Destination topic:": "대상 토픽:",
+  "Line {0} does not have the form name=value: {1}": "{0}번째 줄이 이름=값 형식이 아닙니다: {1}",
   "Produce a record": "레코드 보내기",
   Produce: "보내기",
   "Produce again": "다시 보내기",

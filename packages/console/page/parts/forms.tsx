@@ -17,12 +17,18 @@ export function fieldsOf(form: HTMLFormElement): FieldGetter {
   return (name) => (data.get(name) as string | null) ?? "";
 }
 
-/** Parses lines of the form `name=value`. */
+/** Parses lines of the form `name=value`, and skips blank lines. Throws for any other line. */
 export function pairsOf(lines: string): Pair[] {
-  return Array.from(lines.matchAll(/^ *([^=\n]+)=?(.*)$/gm), ([, name = "", value = ""]) => ({
-    name: name.trim(),
-    value,
-  }));
+  return lines.split("\n").flatMap((line, index) => {
+    if (line.trim() === "") return [];
+
+    // In `name = value`, both spaces belong to the separator.
+    const [, name, value = ""] = /^\s*([^=\s][^=]*?)(?:\s+=\s*|=)(.*)$/s.exec(line) ?? [];
+    // An HTTP-style line can contain "=" in its value.
+    if (name === undefined || /:\s/.test(name))
+      throw new Error(t("Line {0} does not have the form name=value: {1}", index + 1, line));
+    return { name, value };
+  });
 }
 
 export function Field({ label, children }: Children & { label: Text }): VNode {

@@ -71,7 +71,9 @@ export function Table<Row>(props: TableProps<Row>): VNode {
       {total > limit && (
         <div class="card-foot">
           {t("{0} of {1}", formatCount(limit), formatCount(total))}
-          <button onClick={showMore}>{t("Show more")}</button>
+          <button type="button" onClick={showMore}>
+            {t("Show more")}
+          </button>
         </div>
       )}
     </>

@@ -30,6 +30,15 @@ export function showProduced({ partition, offset }: RecordLocation): void {
   setQueryParams({ tab: "", record: `${partition}:${offset}` });
 }
 
+/** Names the topic that a dialog writes to. */
+export function Destination({ topic }: { topic: string }): VNode {
+  return (
+    <p class="destination">
+      {t("Destination topic:")} <strong>{topic}</strong>
+    </p>
+  );
+}
+
 export function ProduceForm({
   topic,
   original,
@@ -57,6 +66,7 @@ export function ProduceForm({
   const headers = original?.headers.map(({ name, value }) => `${name}=${value!.text}`).join("\n");
   return (
     <Form action="Produce" onSubmit={send}>
+      <Destination topic={topic} />
       <Field label="Key">
         <input
           name="key"

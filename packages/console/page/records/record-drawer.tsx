@@ -2,11 +2,12 @@ import type { VNode } from "preact";
 import type { Formats, RecordDetail, RecordLocation, ShownRecord } from "../../src/api.ts";
 import { formatCount, formatExactTime, t } from "../language/language.ts";
 import { Action, Dialog, Form } from "../parts/forms.tsx";
-import { CommandLine, QueryResult } from "../parts/layout.tsx";
-import { setQueryParams, link } from "../route.ts";
+import { QueryResult } from "../parts/layout.tsx";
+import { setQueryParams } from "../route.ts";
 import { runMutation, useQuery } from "../server.ts";
+import { DeadLetter } from "./dead-letter.tsx";
 import { Payload } from "./payload.tsx";
-import { isEditable, ProduceForm, showProduced } from "./produce-form.tsx";
+import { Destination, isEditable, ProduceForm, showProduced } from "./produce-form.tsx";
 
 export function TransactionBadge({ transaction }: ShownRecord): VNode | null {
   return (
@@ -32,25 +33,12 @@ export function RecordDrawer(params: RecordLocation & Formats): VNode {
               {params.topic} · {formatExactTime(record.timestampMs)}
               <TransactionBadge {...record} />
             </p>
-            {record.deadLetter && <DeadLetter {...record.deadLetter} />}
+            {record.deadLetter && <DeadLetter location={params} origin={record.deadLetter} />}
             <Payload title="Key" payload={record.key} />
             <Payload title="Value" payload={record.value} />
             {record.headerCount > 0 && <Headers {...record} />}
             <div class="tools">
-              <Action title="Produce again">
-                {() => (
-                  <Form
-                    action="Produce"
-                    onSubmit={() => runMutation("produceAgain", params).then(showProduced)}
-                  >
-                    <p>
-                      {t(
-                        "Produces an identical record to the same partition. Every consumer group will receive it again.",
-                      )}
-                    </p>
-                  </Form>
-                )}
-              </Action>
+              {record.deadLetter === null && <ProduceAgain {...params} />}
               {isEditable(record) && (
                 <Action title="Edit and produce">
                   {(close) => <ProduceForm topic={params.topic} original={record} onDone={close} />}
@@ -61,6 +49,26 @@ export function RecordDrawer(params: RecordLocation & Formats): VNode {
         )}
       </QueryResult>
     </Dialog>
+  );
+}
+
+function ProduceAgain(location: RecordLocation): VNode {
+  return (
+    <Action title="Produce again">
+      {() => (
+        <Form
+          action="Produce"
+          onSubmit={() => runMutation("produceAgain", location).then(showProduced)}
+        >
+          <Destination topic={location.topic} />
+          <p>
+            {t(
+              "Produces an identical record to the same partition. Every consumer group will receive it again.",
+            )}
+          </p>
+        </Form>
+      )}
+    </Action>
   );
 }
 
@@ -84,43 +92,6 @@ function Headers({ headers, headerCount }: RecordDetail): VNode {
           </>
         ))}
       </dl>
-    </section>
-  );
-}
-
-function DeadLetter({
-  topic,
-  partition,
-  offset,
-  groupId,
-  error,
-  redrive,
-}: NonNullable<RecordDetail["deadLetter"]>): VNode {
-  const record = partition === undefined || offset === undefined ? "" : `${partition}:${offset}`;
-
-  return (
-    <section class="payload dead-letter">
-      <h3>{t("Dead letter")}</h3>
-      <dl class="facts">
-        <dt>{t("Origin")}</dt>
-        <dd>
-          <a href={link("topics", topic, { record })}>
-            {topic} {record}
-          </a>
-        </dd>
-        {groupId !== undefined && (
-          <>
-            <dt>{t("Group")}</dt>
-            <dd>
-              <a href={link("groups", groupId)}>{groupId}</a>
-            </dd>
-          </>
-        )}
-        <dt>{t("Failed with")}</dt>
-        <dd>{error ?? t("Unknown")}</dd>
-      </dl>
-      <small>{t("To retry this record:")}</small>
-      <CommandLine line={redrive} />
     </section>
   );
 }

@@ -1,6 +1,6 @@
 import type { VNode } from "preact";
 import { startPositions, formats, type DisplayValue, type ShownRecord } from "../../src/api.ts";
-import { formatCount, t, formatTime } from "../language/language.ts";
+import { formatCount, t, formatTime, type Text } from "../language/language.ts";
 import { ErrorMessage } from "../parts/layout.tsx";
 import { Table, type Column } from "../parts/table.tsx";
 import { choiceParam, linkWith, queryParam } from "../route.ts";
@@ -70,20 +70,20 @@ export function Records({
     ...payloadFormats,
     partition: queryParam("partition"),
     from: choiceParam("from", startPositions),
-    at: Number(queryParam("at")),
+    at: Math.max(0, Number(queryParam("at")) || 0),
     mode: choiceParam("mode", ["text", "cel"] as const),
     filter: queryParam("filter"),
   };
 
   const searchHandle = useSearch(search);
-  const { records, state, rest } = searchHandle;
+  const { records, state, next } = searchHandle;
   const [partition = 0, offset] = queryParam("record").split(":").map(Number);
-  const waitingText = search.from === "live" ? "Waiting for new records…" : "Loading…";
+  const isLive = search.from === "live";
 
   return (
     <div class="card">
       <SearchForm search={search} partitions={partitions} onResubmit={searchHandle.run} />
-      <Progress {...searchHandle} isLive={search.from === "live"} />
+      <Progress {...searchHandle} isLive={isLive} />
       <ErrorMessage error={searchHandle.error} />
       {searchHandle.warnings.map((warning) => (
         <p class="note warn">{warning}</p>
@@ -94,11 +94,11 @@ export function Records({
         rows={records}
         keyOf={recordId}
         initialRowCount={Infinity}
-        empty={state === "running" ? waitingText : "No records were found."}
+        empty={emptyText(searchHandle, { isLive })}
       />
-      {rest.length > 0 && (
+      {state !== "running" && next.rest.length > 0 && (
         <div class="card-foot">
-          <button onClick={() => searchHandle.run(rest)}>{t("Show more")}</button>
+          <button onClick={searchHandle.showMore}>{t("Show more")}</button>
         </div>
       )}
       {offset !== undefined && (
@@ -112,8 +112,23 @@ export function Records({
   );
 }
 
+function emptyText({ state, isIncomplete }: SearchHandle, { isLive }: { isLive: boolean }): Text {
+  if (state === "running") return isLive ? "Waiting for new records…" : "Loading…";
+  return state === "done" && !isIncomplete
+    ? "No records were found."
+    : "The search is incomplete, so matching records may exist.";
+}
+
+const endTexts = {
+  done: "Shown: {0}",
+  incomplete: "Incomplete. Shown: {0}",
+  stopped: "Stopped. Shown: {0}",
+  failed: "Failed. Shown: {0}",
+} as const;
+
 function Progress({
   state,
+  isIncomplete,
   records,
   progress,
   stop,
@@ -126,7 +141,10 @@ function Progress({
       <span role="status" class={isRunning ? "pulse" : ""}>
         {isRunning
           ? t(isLive && progress ? "Listening" : "Searching")
-          : t(state === "done" ? "Shown: {0}" : "Stopped. Shown: {0}", formatCount(records.length))}
+          : t(
+              endTexts[state === "done" && isIncomplete ? "incomplete" : state],
+              formatCount(records.length),
+            )}
       </span>
       {progress && (
         <span>{t("{0} of {1} read", formatCount(progress.done), formatCount(progress.total))}</span>

@@ -50,7 +50,7 @@ const partitionColumns: Column<PartitionLag>[] = [
   ...lagColumns<PartitionLag>(),
   {
     title: "Committed",
-    variant: "number minor",
+    variant: "number",
     cell: ({ topic, partition, committedOffset: at }) =>
       at === null ? (
         NONE

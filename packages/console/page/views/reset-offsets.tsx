@@ -1,6 +1,6 @@
 import type { GroupLag } from "@naru/monitor/words";
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import type { PlannedOffset } from "../../src/api.ts";
 import { formatCount, NONE, t, timeMsOf } from "../language/language.ts";
 import {
@@ -37,6 +37,7 @@ const columns: Column<PlannedOffset>[] = [
 export function ResetOffsets({ group, onDone }: { group: GroupLag; onDone: () => void }): VNode {
   const [to, setTo] = useState("earliest");
   const [plan, setPlan] = useState<PlannedOffset[]>();
+  const preview = useRef<AbortController>(null);
   if (group.memberCount > 0)
     return (
       <p class="note warn">
@@ -44,19 +45,31 @@ export function ResetOffsets({ group, onDone }: { group: GroupLag; onDone: () =>
       </p>
     );
 
+  const discardPlan = (): void => {
+    preview.current?.abort();
+    setPlan(undefined);
+  };
+
   const submit = async (field: FieldGetter): Promise<void> => {
-    if (plan !== undefined)
-      return runMutation("resetOffsets", { group: group.groupId, offsets: plan }).then(onDone);
-    const value = to === "time" ? timeMsOf(field("time")) : Number(field("value"));
-    setPlan(
-      await runQuery("resetPlan", {
-        group: group.groupId,
-        topic: field("topic"),
-        partition: field("partition"),
-        to,
-        value,
-      }),
-    );
+    if (plan !== undefined) {
+      const reset = runMutation("resetOffsets", { group: group.groupId, offsets: plan });
+      return reset.then(onDone).finally(discardPlan);
+    }
+
+    const choice = {
+      group: group.groupId,
+      topic: field("topic"),
+      partition: field("partition"),
+      to,
+      value: to === "time" ? timeMsOf(field("time")) : Number(field("value")),
+    };
+    const { signal } = (preview.current = new AbortController());
+    try {
+      const planned = await runQuery("resetPlan", choice, signal);
+      if (!signal.aborted) setPlan(planned);
+    } catch (error) {
+      if (!signal.aborted) throw error;
+    }
   };
 
   return (
@@ -65,7 +78,7 @@ export function ResetOffsets({ group, onDone }: { group: GroupLag; onDone: () =>
       isDangerous={plan !== undefined}
       onSubmit={submit}
     >
-      <div class="pair" onInput={() => setPlan(undefined)}>
+      <div class="pair" onInput={discardPlan}>
         <Select
           label="Topic"
           name="topic"
@@ -92,13 +105,11 @@ export function ResetOffsets({ group, onDone }: { group: GroupLag; onDone: () =>
 }
 
 function Plan({ plan }: { plan: readonly PlannedOffset[] }): VNode {
-  const formatMovedCount = (sign: number): string =>
-    formatCount(
-      plan.reduce(
-        (sum, { offset, committed }) => sum + Math.max(0, sign * (offset - (committed ?? offset))),
-        0,
-      ),
-    );
+  const isUpperBound = plan.some((each) => each.isUpperBound);
+  const formatTotal = (field: "skippedCount" | "reprocessedCount"): string => {
+    const total = plan.reduce((sum, each) => sum + each[field], 0);
+    return isUpperBound && total > 0 ? t("at most {0}", formatCount(total)) : formatCount(total);
+  };
 
   return (
     <>
@@ -114,10 +125,17 @@ function Plan({ plan }: { plan: readonly PlannedOffset[] }): VNode {
       <p class="note warn" role="status">
         {t(
           "Records to skip: {0}. Records to reprocess: {1}.",
-          formatMovedCount(1),
-          formatMovedCount(-1),
+          formatTotal("skippedCount"),
+          formatTotal("reprocessedCount"),
         )}
       </p>
+      {plan.some(({ committed, skippedCount }) => committed === null && skippedCount > 0) && (
+        <p class="hint">
+          {t(
+            "In a partition without a commit, all records before the new offset count as skipped.",
+          )}
+        </p>
+      )}
     </>
   );
 }

@@ -1,5 +1,7 @@
 import {
+  beyondEndError,
   clusterBehind,
+  comparePartitions,
   findShareGroup,
   planOffsetReset,
   type ResetTarget,
@@ -9,6 +11,7 @@ import type { GroupRow, PlannedOffset } from "../api.ts";
 import type { HandlerContext } from "../handler-context.ts";
 import { CALL_TIMEOUT } from "../caller.ts";
 import { httpError } from "../input.ts";
+import { requireLeaders } from "../require-leaders.ts";
 
 /** Lists the groups with a firing alert, then those with a pending one, then the others. */
 export function groups(call: HandlerContext): GroupRow[] {
@@ -84,11 +87,11 @@ export async function resetPlan({ input, caller }: HandlerContext): Promise<Plan
     [...new Set(scope.map((each) => each.topic))],
     CALL_TIMEOUT,
   );
-  const partitions = topics
-    .flatMap(({ name, partitions: all }) =>
-      all.map((each) => ({ topic: name, partition: each.partition })),
-    )
-    .filter((each) => each.partition === (partition ?? each.partition));
+  const partitions = topics.flatMap(({ name, partitions: all }) => {
+    const selected = all.filter((each) => each.partition === (partition ?? each.partition));
+    requireLeaders(name, selected);
+    return selected.map((each) => ({ topic: name, partition: each.partition }));
+  });
   if (partitions.length === 0)
     throw httpError(404, "The group has no matching partition to reset.");
 
@@ -97,22 +100,51 @@ export async function resetPlan({ input, caller }: HandlerContext): Promise<Plan
     { groupId, partitions, target, isShareGroup },
     CALL_TIMEOUT,
   );
-  return plan.offsets.map(({ startOffset: _startOffset, ...planned }) => planned);
+  const beyondEnd = beyondEndError(target, plan);
+  if (beyondEnd !== undefined) throw httpError(400, beyondEnd);
+
+  return plan.offsets.map(({ startOffset: _start, oldOffset: _old, metadata, ...planned }) => ({
+    ...planned,
+    keepsCompleted: metadata !== "",
+  }));
 }
 
-/** Commits the previewed offsets. Fails if the group has active members. */
+/** Commits the previewed offsets. Fails if the group has members, or has committed since. */
 export async function resetOffsets({ input, caller }: HandlerContext): Promise<null> {
+  const { admin, kafka } = caller;
   const groupId = input.text("group");
-  const shareGroup = await findShareGroup(clusterBehind(caller.kafka), groupId, CALL_TIMEOUT);
-  const described =
-    shareGroup ?? (await caller.admin.describeConsumerGroups([groupId], CALL_TIMEOUT))[0]!;
+  const shareGroup = await findShareGroup(clusterBehind(kafka), groupId, CALL_TIMEOUT);
+  const described = shareGroup ?? (await admin.describeConsumerGroups([groupId], CALL_TIMEOUT))[0]!;
   if (described.members.length > 0) throwGroupNotEmpty(groupId);
-  const offsets = input.list("offsets").map((each) => each.recordLocation());
+
+  // Sorted like the plan, so that the indexes correspond.
+  const previewed = input
+    .list("offsets")
+    .toSorted((a, b) => comparePartitions(a.recordLocation(), b.recordLocation()));
+  const target = {
+    to: "offsets",
+    offsets: previewed.map((each) => each.recordLocation()),
+  } as const;
+  const plan = await planOffsetReset(
+    clusterBehind(kafka),
+    { groupId, partitions: [], target, isShareGroup: shareGroup !== undefined },
+    CALL_TIMEOUT,
+  );
+  if (
+    plan.offsets.some(({ committed }, index) =>
+      previewed[index]!.differsFrom("committed", committed),
+    )
+  )
+    throw httpError(409, `The offsets of group ${groupId} have changed. Preview the reset again.`);
+
   if (shareGroup === undefined) {
-    await caller.admin.alterConsumerGroupOffsets(groupId, offsets, CALL_TIMEOUT);
+    const offsets = plan.offsets.map((each, index) =>
+      previewed[index]!.differsFrom("keepsCompleted", true) ? { ...each, metadata: "" } : each,
+    );
+    await admin.alterConsumerGroupOffsets(groupId, offsets, CALL_TIMEOUT);
   } else {
-    const startOffsets = offsets.map((each) => ({ ...each, startOffset: each.offset }));
-    await caller.admin.alterShareGroupOffsets(groupId, startOffsets, CALL_TIMEOUT);
+    const startOffsets = plan.offsets.map((each) => ({ ...each, startOffset: each.offset }));
+    await admin.alterShareGroupOffsets(groupId, startOffsets, CALL_TIMEOUT);
   }
   return null;
 }

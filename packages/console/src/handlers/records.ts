@@ -1,10 +1,10 @@
 import type { ProducerRecord } from "@naru/client";
-import { clusterBehind } from "@naru/client/tools";
 import { loadJsonText } from "@naru/schema-registry/tools";
 import { formats, type Formats, type RecordDetail, type RecordLocation } from "../api.ts";
 import type { HandlerContext } from "../handler-context.ts";
 import { CALL_TIMEOUT } from "../caller.ts";
 import { httpError, type Input } from "../input.ts";
+import { requireLeaders } from "../require-leaders.ts";
 import { fetchChunk } from "../records/fetch-chunk.ts";
 import type { FullRecord } from "../records/record-details.ts";
 import { topicSubjects } from "./schemas.ts";
@@ -22,11 +22,10 @@ export function formatsOf(input: Input): Formats {
 export async function record(call: HandlerContext): Promise<RecordDetail> {
   const { shown, headers, raw } = await readRecord(call);
   const { deadLetterOrigin } = await import("../records/dead-letter-origin.ts");
-  const bootstrapServers = clusterBehind(call.caller.kafka).bootstrapServers;
   return {
     ...shown,
     headers,
-    deadLetter: deadLetterOrigin(call.input.recordLocation(), raw.headers, bootstrapServers),
+    deadLetter: deadLetterOrigin(call.input.recordLocation(), raw.headers),
   };
 }
 
@@ -117,10 +116,19 @@ async function readRecord({
 
 async function send({ caller }: HandlerContext, outgoing: ProducerRecord): Promise<RecordLocation> {
   // Validate first, since a producer would auto-create the topic or wait for the partition.
-  const { length } = (await caller.admin.describeTopic(outgoing.topic, CALL_TIMEOUT)).partitions;
+  const { partitions } = await caller.admin.describeTopic(outgoing.topic, CALL_TIMEOUT);
+  const { length } = partitions;
   if ((outgoing.partition ?? 0) >= length)
     throw httpError(400, `The partition is ${outgoing.partition}, expected 0 to ${length - 1}.`);
+  requireLeaders(
+    outgoing.topic,
+    partitions.filter(({ partition }) => partition === outgoing.partition),
+  );
+
   await using producer = caller.kafka.producer({
+    // A partition can be offline for longer than a user waits.
+    deliveryTimeoutMs: 2 * CALL_TIMEOUT.timeoutMs,
+    requestTimeoutMs: CALL_TIMEOUT.timeoutMs,
     maxRequestSize: RECORD_BYTES_MAX,
     maxBlockMs: CALL_TIMEOUT.timeoutMs,
   });

@@ -4,6 +4,7 @@ import type { HandlerContext } from "../handler-context.ts";
 import { CALL_TIMEOUT } from "../caller.ts";
 import { httpError } from "../input.ts";
 import { scan, type ScanContext } from "../records/scan.ts";
+import { requireLeaders } from "../require-leaders.ts";
 import { formatsOf } from "./records.ts";
 
 const PAGE_RECORDS = 50;
@@ -37,15 +38,28 @@ export async function* search(call: HandlerContext): AsyncGenerator<SearchEvent>
   if (rest.length > 0) return yield* scan(scanContext, rest);
 
   const { ranges, leaderless } = await rangesOf(call, from);
-  if (leaderless.length > 0)
-    yield { warning: `Skipped partitions without a leader: ${leaderless.join(", ")}.` };
-  yield* from === "live" ? follow(call, scanContext, ranges) : scan(scanContext, ranges);
+  if (leaderless.length > 0) yield leaderlessWarning(leaderless);
+  yield* from === "live"
+    ? follow(call, scanContext, { ranges, leaderless })
+    : scan(scanContext, ranges);
+}
+
+function leaderlessWarning(partitions: readonly number[]): SearchEvent {
+  return {
+    warning: `Skipped partitions without a leader: ${partitions.join(", ")}.`,
+    isIncomplete: true,
+  };
+}
+
+interface Ranges {
+  readonly ranges: readonly OffsetRange[];
+  readonly leaderless: readonly number[];
 }
 
 async function rangesOf(
   { input, caller: { admin } }: HandlerContext,
   from: (typeof startPositions)[number],
-): Promise<{ ranges: OffsetRange[]; leaderless: number[] }> {
+): Promise<Ranges> {
   const topic = input.text("topic");
   const onlyPartition = input.optionalInteger("partition");
   const at = Math.max(0, input.optionalInteger("at") ?? 0);
@@ -54,6 +68,7 @@ async function rangesOf(
   );
   if (all.length === 0) throw httpError(404, `Topic ${topic} has no partition ${onlyPartition}.`);
   const withLeader = all.filter(({ leader }) => leader !== undefined);
+  if (withLeader.length === 0 && from !== "live") requireLeaders(topic, all);
 
   const offsetsAt = (spec: OffsetQuery["spec"]): ReturnType<typeof admin.listOffsets> =>
     admin.listOffsets(
@@ -81,15 +96,19 @@ async function rangesOf(
 async function* follow(
   call: HandlerContext,
   scanContext: ScanContext,
-  initialRanges: readonly OffsetRange[],
+  initial: Ranges,
 ): AsyncGenerator<SearchEvent> {
-  const ends = new Map(initialRanges.map(({ partition, high }) => [partition, high]));
+  const ends = new Map(initial.ranges.map(({ partition, high }) => [partition, high]));
+  // The old records of a partition that comes online are not new.
+  for (const partition of initial.leaderless) ends.set(partition, Infinity);
   let total = 0;
 
   for (;;) {
     yield { progress: { done: total, total } };
     await call.monitor.clock.after(LIVE_POLL_INTERVAL_MS, call.signal);
-    const ranges = (await rangesOf(call, "live")).ranges.map((range) => ({
+    const current = await rangesOf(call, "live");
+    if (current.leaderless.length > 0) yield leaderlessWarning(current.leaderless);
+    const ranges = current.ranges.map((range) => ({
       ...range,
       low: Math.min(range.high, ends.get(range.partition) ?? range.low),
     }));

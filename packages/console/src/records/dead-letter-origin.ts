@@ -1,6 +1,6 @@
 import type { RecordHeader } from "@naru/protocol";
 import { DeadLetterHeaders } from "@naru/protocol/dead-letter-headers";
-import { serverFlag, type RecordDetail, type RecordLocation } from "../api.ts";
+import type { RecordDetail, RecordLocation } from "../api.ts";
 import { bufferOf } from "./plain-formats.ts";
 
 const TEXT_LENGTH = 2_000;
@@ -9,17 +9,14 @@ const TEXT_LENGTH = 2_000;
 export function deadLetterOrigin(
   location: RecordLocation,
   headers: readonly RecordHeader[],
-  bootstrapServers: string,
 ): RecordDetail["deadLetter"] {
   const { origin, failure } = new DeadLetterHeaders(
     headers.map(({ key, value }) => [key, value && bufferOf(value)]),
   );
   // Records in retry topics have the same headers, but are not dead letters yet.
   if (origin === undefined || /[.-]retry(-\d+)*$/.test(location.topic)) return null;
-  const serverArg = serverFlag(bootstrapServers);
   return {
     ...origin,
     error: failure && `${failure.name}: ${failure.message}`.slice(0, TEXT_LENGTH),
-    redrive: `naru dlt redrive ${location.topic} --at ${location.partition}:${location.offset}${serverArg}`,
   };
 }

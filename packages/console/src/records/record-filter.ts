@@ -85,10 +85,15 @@ function expressionFilter(
   const usedFields = Object.entries(recordFields).filter(([name]) =>
     new RegExp(`\\b${name}\\b`).test(expression),
   );
+  // A missing key or value is null, except for `has(record.value)`, as it is written for Kafbat UI.
+  const testedFields = new Set(
+    Array.from(expression.matchAll(/\bhas\s*\(\s*record\.(\w+)\s*\)/g), ([, name]) => name),
+  );
 
   return (raw) => {
     const record: Record<string, unknown> = {};
-    for (const [name, fieldOf] of usedFields) record[name] = fieldOf(raw, decoder);
+    for (const [name, fieldOf] of usedFields)
+      record[name] = fieldOf(raw, decoder) ?? (testedFields.has(name) ? undefined : null);
 
     // Disable stack traces. A missing field throws for each record, and they would dominate the
     // cost.

@@ -1,0 +1,50 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Kafka } from "@naru/client";
+import { deadLetters } from "@naru/listener";
+import { redrive, redrivePlan } from "../src/handlers/redrive.ts";
+import { withConsole } from "./handlers.fixture.ts";
+
+const LETTER = { topic: "refunds-dlt", partition: 0, offset: 1 };
+
+/** Writes three dead letters of the group "shop" for the topic "refunds". */
+async function writeLetters(kafka: Kafka): Promise<void> {
+  const headers = {
+    "kafka_dlt-original-topic": "refunds",
+    "kafka_dlt-original-consumer-group": "shop",
+  };
+  await kafka.admin().createTopic({ name: LETTER.topic, numPartitions: 1 });
+  await kafka.producer().send(["a", "b", "c"].map((value) => ({ ...LETTER, value, headers })));
+}
+
+test("a redrive sends one dead letter to its source, once, and leaves the others pending", () =>
+  withConsole(async ({ kafka, admin, request }) => {
+    await writeLetters(kafka);
+    const plan = await redrivePlan(await request(LETTER));
+    assert.partialDeepStrictEqual(plan, { to: "refunds", isRetryTopic: false });
+
+    const call = await request({ ...LETTER, to: plan!.to });
+    await redrive(call);
+    await assert.rejects(redrive(call), { status: 409 });
+    assert.equal(await redrivePlan(call), null);
+
+    const pending = await Array.fromAsync(deadLetters(kafka, LETTER.topic));
+    assert.deepEqual(
+      pending.map(({ record }) => record.offset),
+      [0, 2],
+    );
+    assert.equal((await admin.listOffsets([{ topic: "refunds", partition: 0 }]))[0]!.offset, 21);
+  }));
+
+test("the destination is the first retry topic if the group has one", () =>
+  withConsole(async ({ kafka, admin, request }) => {
+    await writeLetters(kafka);
+    const retry = { topic: "refunds-retry-1000", partition: 0 };
+    await admin.createTopic({ name: retry.topic, numPartitions: 1 });
+    await admin.alterConsumerGroupOffsets("shop-retry-1000", [{ ...retry, offset: 0 }]);
+
+    const plan = await redrivePlan(await request(LETTER));
+    assert.partialDeepStrictEqual(plan, { to: retry.topic, isRetryTopic: true });
+    await redrive(await request({ ...LETTER, to: plan!.to }));
+    assert.equal((await admin.listOffsets([retry]))[0]!.offset, 1);
+  }));
