@@ -65,6 +65,15 @@ export class Visitor {
     await this.page.keyboard.press("Enter");
   }
 
+  async logIn(token: string): Promise<void> {
+    await this.page.locator("[type=password]").fill(token);
+    await this.page.keyboard.press("Enter");
+  }
+
+  waitForDialogToClose(): Promise<void> {
+    return this.page.getByRole("dialog").waitFor({ state: "detached" });
+  }
+
   waitForText(text: string | RegExp): Promise<void> {
     return this.page.getByText(text).filter({ visible: true }).first().waitFor();
   }

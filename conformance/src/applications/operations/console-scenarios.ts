@@ -30,7 +30,7 @@ export const consoleScenarios: Readonly<
     await visitor.press("button", "Change: retention.ms");
     await visitor.find("textbox", "Value").fill("5400000");
     await visitor.press("button", "Save");
-    await visitor.page.getByRole("dialog").waitFor({ state: "detached" });
+    await visitor.waitForDialogToClose();
     await visitor.search("5400000");
     await visitor.waitForText("1 h 30 min");
     await visitor.audit("configuration");
@@ -65,30 +65,24 @@ export const consoleScenarios: Readonly<
     await visitor.waitForText('{"id":777,');
   },
 
-  async "a record is produced, resent and seen live; a dead letter shows its failure history"(
+  async "a record is produced, resent and seen live, and each dialog names the topic"(
     visitor,
     kafka,
   ) {
-    await kafka.admin().createTopic({ name: "mail.dlt" });
-    await visitor.open("topics/mail.dlt?from=live");
+    await kafka.admin().createTopic({ name: "mail" });
+    await visitor.open("topics/mail?from=live");
     await visitor.waitForText("Listening");
     await visitor.press("button", "Produce a record");
     await visitor.find("textbox", "Value").fill('{"id":9007199254740993}');
-    await visitor
-      .find("textbox", "Headers (one name=value per line)")
-      .fill("kafka_dlt-original-topic=mail\nkafka_dlt-exception-message=mailbox is full");
+    await visitor.waitForText("Destination topic: mail");
     await visitor.audit("produce");
     await visitor.press("button", "Produce");
-    for (const text of [
-      '"id": 9007199254740993',
-      "Error: mailbox is full",
-      "naru dlt redrive mail.dlt --at 0:0",
-    ])
-      await visitor.waitForText(text);
+    await visitor.waitForText('"id": 9007199254740993');
     await visitor.audit("record");
     await visitor.press("button", "Produce again");
+    await visitor.waitForText("Destination topic: mail");
     await visitor.press("button", "Produce");
-    await visitor.waitForText("--at 0:1");
+    await visitor.find("heading", "Partition 0, offset 1").waitFor();
     await visitor.page.keyboard.press("Escape");
     await visitor.find("link", "Partition 0, offset 1").waitFor();
     await visitor.press("button", "Stop");
@@ -123,7 +117,7 @@ export const consoleScenarios: Readonly<
       (await fixture.admin.listConsumerGroupOffsets("billing"))[0]!.offset;
     assert.equal(await committed(), 900);
     await visitor.press("button", "Commit these offsets");
-    await visitor.page.getByRole("dialog").waitFor({ state: "detached" });
+    await visitor.waitForDialogToClose();
     assert.equal(await committed(), 0);
     await visitor.waitForText(/rebalances: [1-9]/);
   },
@@ -178,7 +172,7 @@ export async function resetShareGroup(visitor: Visitor, kafka: Kafka): Promise<v
   await visitor.waitForText("Records to reprocess: 7.");
   await visitor.audit("share-reset");
   await visitor.press("button", "Commit these offsets");
-  await visitor.page.getByRole("dialog").waitFor({ state: "detached" });
+  await visitor.waitForDialogToClose();
   assert.equal((await kafka.admin().listShareGroupOffsets("workers"))[0]?.lag, 7);
 }
 

@@ -6,12 +6,14 @@ import { startSchemaRegistry } from "@naru/schema-registry";
 import { naruCommand } from "@naru/harness/brokers/naru";
 import { launchChromium } from "@naru/harness/console/chromium";
 import { ConsoleClient } from "@naru/harness/console/console-client";
-import { serve } from "@naru/harness/http-process";
+import { serve, type HttpProcess } from "@naru/harness/http-process";
 import { command } from "@naru/harness/prerequisites";
 import { RunningProcess } from "@naru/harness/processes";
 import { until } from "@naru/harness/waiting";
 import { Visitor } from "./console-browser.ts";
+import { searchOfflinePartition } from "./console-offline.ts";
 import { createUnhealthyGroups, scanOverview } from "./console-overview.ts";
+import { repairScenarios } from "./console-repairs.ts";
 import {
   emptyTopicAndDeleteGroup,
   findTopicAmongMany,
@@ -19,6 +21,7 @@ import {
   consoleScenarios,
 } from "./console-scenarios.ts";
 import { compareSchemas, produceWithSchema } from "./console-schemas.ts";
+import { logOutDuringSearch, searchScenarios } from "./console-searches.ts";
 import { WAIT_MS } from "./metrics-backends.ts";
 import { bothTargets, type Suite } from "../../runner/suite.ts";
 
@@ -38,30 +41,16 @@ export const consoleSuite: Suite = {
     const connection = { bootstrapServers: broker.bootstrap, logger: silentLogger };
     await using kafka = new Kafka(connection);
     await using registry = await startSchemaRegistry(connection);
-    fs.writeFileSync(`${directory}/token`, TOKEN);
-    const flags = [
-      `--bootstrap-server=${broker.bootstrap}`,
-      `--interval=${isLong ? 5 : 1}s`,
-      `--schema-registry=${registry.url}`,
-      "--late-after=1s",
-      `--history=${directory}/history`,
-      `--token-file=${directory}/token`,
-    ];
-    await using served = await serve(
-      naruCommand,
-      ["console", ...flags, "--listen"],
-      "/burrow/admin/ready",
-    );
+    const { bootstrap } = broker;
+    await using served = await serveConsole({
+      bootstrap,
+      registryUrl: registry.url,
+      directory,
+      isLong,
+    });
     await using browser = await launchChromium();
     const visitor = await Visitor.create(browser, served.url);
-    await check("a user logs in with the token", async () => {
-      await visitor.open("");
-      await logIn(visitor, "wrong");
-      await visitor.waitForText("Invalid credentials.");
-      await visitor.audit("login");
-      await logIn(visitor, TOKEN);
-      await visitor.waitForText("Connected");
-    });
+    await check("a user logs in with the token", () => logInWithToken(visitor));
     for (const [name, visit] of Object.entries(consoleScenarios))
       await check(name, () => visit(visitor, kafka, { isLong }));
     // The harness formats Apache Kafka's storage with share groups disabled.
@@ -81,6 +70,11 @@ export const consoleSuite: Suite = {
     await check("a Korean browser gets Korean text, including the lag reason", async () =>
       readKorean(await Visitor.create(browser, served.url, "ko-KR")),
     );
+    for (const [name, visit] of Object.entries({ ...repairScenarios, ...searchScenarios }))
+      await check(name, () => visit(visitor, kafka, bootstrap));
+    await check("a live search ends with its session", () =>
+      logOutDuringSearch(visitor, kafka, TOKEN),
+    );
     await check("without its broker the console shows the last data with its age", async () => {
       await visitor.open("");
       await broker.stop();
@@ -97,6 +91,9 @@ export const consoleSuite: Suite = {
     await check("there are no axe-core findings, script errors or external requests", () =>
       assert.deepEqual(visitor.problems, []),
     );
+    await check("a search of a topic with an offline partition is marked as incomplete", () =>
+      searchOfflinePartition(browser, target.name),
+    );
     if (target.name === "naru")
       await check(
         "naru start --console serves the page, and keeps running if the port is in use",
@@ -105,6 +102,34 @@ export const consoleSuite: Suite = {
   },
 };
 
+function serveConsole(options: {
+  bootstrap: string;
+  registryUrl: string;
+  directory: string;
+  isLong: boolean;
+}): Promise<HttpProcess> {
+  const { bootstrap, registryUrl, directory, isLong } = options;
+  fs.writeFileSync(`${directory}/token`, TOKEN);
+  const flags = [
+    `--bootstrap-server=${bootstrap}`,
+    `--interval=${isLong ? 5 : 1}s`,
+    `--schema-registry=${registryUrl}`,
+    "--late-after=1s",
+    `--history=${directory}/history`,
+    `--token-file=${directory}/token`,
+  ];
+  return serve(naruCommand, ["console", ...flags, "--listen"], "/burrow/admin/ready");
+}
+
+async function logInWithToken(visitor: Visitor): Promise<void> {
+  await visitor.open("");
+  await visitor.logIn("wrong");
+  await visitor.waitForText("Invalid credentials.");
+  await visitor.audit("login");
+  await visitor.logIn(TOKEN);
+  await visitor.waitForText("Connected");
+}
+
 async function readOverview(visitor: Visitor, kafka: Kafka): Promise<void> {
   await createUnhealthyGroups(kafka);
   await scanOverview(visitor, /retention will start deleting/);
@@ -112,15 +137,10 @@ async function readOverview(visitor: Visitor, kafka: Kafka): Promise<void> {
 
 async function readKorean(korean: Visitor): Promise<void> {
   await korean.open("");
-  await logIn(korean, TOKEN);
+  await korean.logIn(TOKEN);
   await korean.waitForText("확인이 필요합니다");
   await scanOverview(korean, /커밋됩니다|대기 중입니다|멈춰 있습니다/);
   await korean.page.close();
-}
-
-async function logIn({ page }: Visitor, token: string): Promise<void> {
-  await page.locator("[type=password]").fill(token);
-  await page.keyboard.press("Enter");
 }
 
 async function startsWithConsole(): Promise<void> {
