@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka, serdes, topic as defineTopic } from "@naru/client";
+import { encodeOffsetMetadata } from "@naru/client/parts";
 import { slow } from "@naru/harness/test-size";
 import { silentLogger } from "@naru/runtime";
 import { RestClient } from "@naru/schema-registry/tools";
@@ -258,6 +259,21 @@ test("the Kafka tool fails for an unknown application, and for a file without th
     assert.equal(code, 1);
     assert.match(err, message);
   }
+});
+
+test("a forward reset by the Kafka tool keeps no completed records, because it deletes the state", async () => {
+  const rig = await rigWithSales("a\nb\nc\nd\n");
+  const { sim } = rig;
+  const kafka = new Kafka({ bootstrapServers: "localhost:9092", runtime: sim });
+  const metadata = encodeOffsetMetadata(0, [{ from: 2, to: 4 }]);
+  const commit = { topic: "sales", partition: 0, offset: 0, metadata };
+  await sim.run(kafka.admin().alterConsumerGroupOffsets("shop", [commit]));
+
+  await rig.kafkaTool(TOOL, "--application-id shop --input-topics sales --shift-by 1");
+
+  const offsets = await sim.run(kafka.admin().listConsumerGroupOffsets("shop"));
+  assert.partialDeepStrictEqual(offsets, [{ offset: 1, metadata: "" }]);
+  await sim.run(kafka.close());
 });
 
 test("--topology keeps a named topic that the topology lacks", async () => {

@@ -163,7 +163,10 @@ async function plan(
   );
   const { offsets, notes } = await planOffsetReset(cluster, { groupId, partitions, target });
   for (const { text } of notes) io.out(text);
-  return offsets.filter(({ topic }) => topics.includes(topic));
+  // The state is deleted, so no record after the new offset stays completed.
+  return offsets
+    .filter(({ topic }) => topics.includes(topic))
+    .map(({ topic, partition, offset }) => ({ topic, partition, offset }));
 }
 
 async function inputTarget({ options, groupId, services }: ResetContext): Promise<ResetTarget> {
