@@ -13,7 +13,7 @@ export function newPassword(random: Random): string {
   return Array.from({ length: LENGTH }, () => ALPHABET[random.integer(ALPHABET.length)]).join("");
 }
 
-/** Reads --password-file and strips what follows the line. Returns undefined if the flag is omitted. */
+/** Returns the one line of --password-file, or undefined if the flag is omitted. */
 export async function readPassword(
   file: string | undefined,
   services: Services,

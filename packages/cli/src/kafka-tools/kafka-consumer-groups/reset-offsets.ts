@@ -76,17 +76,24 @@ export async function resetOffsets(
     exitCode = 1;
   }
 
-  if (options.has("export")) {
-    const csv = formatOffsets(plans, { hasGroups: options.all("group").length !== 1 });
-    // Write exact names to a file or pipe, but escape control characters on a terminal.
-    if (io.isInteractive) printText(io, csv);
-    else await io.write(Buffer.from(`${csv}\n`));
-    return exitCode;
+  await printPlans(plans, options, io);
+  return exitCode;
+}
+
+async function printPlans(
+  plans: readonly GroupPlan[],
+  options: ToolOptions,
+  io: Io,
+): Promise<void> {
+  if (!options.has("export")) {
+    for (const line of ["", ...tableLines(plans)]) io.out(line);
+    return;
   }
 
-  io.out("");
-  for (const line of tableLines(plans)) io.out(line);
-  return exitCode;
+  const csv = formatOffsets(plans, { hasGroups: options.all("group").length !== 1 });
+  // Write exact names to a file or pipe, but escape control characters on a terminal.
+  if (io.isInteractive) printText(io, csv);
+  else await io.write(Buffer.from(`${csv}\n`));
 }
 
 /** Names the groups of --from-file that are not reset. With --all-groups, that is a failure. */
