@@ -176,12 +176,13 @@ class Terminal implements Io {
   readonly errors: string[] = [];
   readonly isStderrTty = false;
   readonly isInteractive: boolean;
+  readonly isStdinTty: boolean;
   readonly input: AsyncIterable<Uint8Array>;
   readonly outputEnded: AbortSignal;
 
   constructor(input: string, { isInteractive, outputEnd }: CommandRig) {
     this.input = chunksOf(input);
-    this.isInteractive = isInteractive;
+    this.isInteractive = this.isStdinTty = isInteractive;
     this.outputEnded = outputEnd.signal;
   }
 

@@ -117,6 +117,7 @@ test("a signal during startup stops the broker once startup completes", async ()
     write: async () => {},
     progress() {},
     isStderrTty: false,
+    isStdinTty: false,
     isInteractive: false,
     input: (async function* () {})(),
     outputEnded: new AbortController().signal,

@@ -3,15 +3,17 @@ import { test } from "node:test";
 import type { Kafka } from "@naru/client";
 import { deadLetters } from "@naru/listener";
 import { redrive, redrivePlan } from "../src/handlers/redrive.ts";
+import { deadLetterOrigin } from "../src/records/dead-letter-origin.ts";
 import { withConsole } from "./handlers.fixture.ts";
 
 const LETTER = { topic: "refunds-dlt", partition: 0, offset: 1 };
 
 /** Writes three dead letters of the group "shop" for the topic "refunds". */
-async function writeLetters(kafka: Kafka): Promise<void> {
+async function writeLetters(kafka: Kafka, more = {}): Promise<void> {
   const headers = {
     "kafka_dlt-original-topic": "refunds",
     "kafka_dlt-original-consumer-group": "shop",
+    ...more,
   };
   await kafka.admin().createTopic({ name: LETTER.topic, numPartitions: 1 });
   await kafka.producer().send(["a", "b", "c"].map((value) => ({ ...LETTER, value, headers })));
@@ -47,4 +49,32 @@ test("the destination is the first retry topic if the group has one", () =>
     assert.partialDeepStrictEqual(plan, { to: retry.topic, isRetryTopic: true });
     await redrive(await request({ ...LETTER, to: plan!.to }));
     assert.equal((await admin.listOffsets([retry]))[0]!.offset, 1);
+  }));
+
+for (const [headers, message] of [
+  [{ "retry_topic-attempts": "2" }, /first one was not found.* --at 0:1 --to TOPIC/],
+  [{ "kafka_dlt-original-topic": "gone" }, /source topic gone does not exist.* --to TOPIC/],
+] as const) {
+  test(`no destination is guessed for a letter with ${JSON.stringify(headers)}`, () =>
+    withConsole(async ({ kafka, request }) => {
+      await writeLetters(kafka, headers);
+      await assert.rejects(redrivePlan(await request(LETTER)), { status: 409, message });
+    }));
+}
+
+test("a record in a retry topic or in its source topic is not a dead letter", () =>
+  withConsole(async ({ admin }) => {
+    const offsets = [{ topic: "refunds", partition: 0, offset: 0 }];
+    for (const suffix of ["-again", "-dlt"])
+      await admin.alterConsumerGroupOffsets(`shop${suffix}`, offsets);
+    const headers = Object.entries({
+      "kafka_original-topic": "refunds",
+      "retry_topic-attempts": "2",
+    }).map(([key, value]) => ({ key, value: Buffer.from(value) }));
+
+    const deadLetterSuffixes = [];
+    for (const suffix of ["", "_retry", "-retry-1000", "-again", "-dlt", "-failed"])
+      if (await deadLetterOrigin({ topic: `refunds${suffix}`, headers }, admin))
+        deadLetterSuffixes.push(suffix);
+    assert.deepEqual(deadLetterSuffixes, ["-dlt", "-failed"]);
   }));

@@ -131,3 +131,16 @@ test(
       assert.ok(monitor.history("old4", { spanMs: 60 * MINUTE_MS }).points.length > 50);
     }),
 );
+
+test("a service that has stopped keeps its place, so that it alerts", () =>
+  withSimulatedFixture(async (fixture, { clock }) => {
+    await fixture.create();
+    await fixture.commit(0);
+    await using monitor = await start(fixture, { maxGroups: 1 });
+    await fixture.write(1);
+    await clock.after(3 * MINUTE_MS);
+
+    await fixture.join({ groupId: "healthy", fetchMaxWaitMs: 25_000 });
+    await clock.after(5 * MINUTE_MS);
+    assert.equal(monitor.alertStatus("orders")?.state, "firing");
+  }));

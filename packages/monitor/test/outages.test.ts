@@ -324,3 +324,36 @@ test("a monitor that may not describe quotas reports no problem", () =>
         ? request.fail("CLUSTER_AUTHORIZATION_FAILED")
         : request.handle(),
   ));
+
+test("days without a monitor do not make a service that has just stopped abandoned", () =>
+  withSimulatedFixture(async (fixture, { clock }) => {
+    await fixture.create();
+    await fixture.commit(0);
+    await fixture.write(1);
+    await clock.after(15 * MINUTE_MS);
+    const facts = { state: "Stable", subscribedTopics: [], coveredTopics: [], startsMs: [] };
+    const stored = { untilMs: clock.nowMs() - 80 * HOUR_MS, usualGapMs: 0, facts };
+    const notes = new Map([["lives", JSON.stringify([["orders", stored]])]]);
+
+    const { monitor, messages } = await watchAlerts(fixture.kafka, notes);
+    await monitor.nextLook();
+    assert.deepEqual(messages, ["orders is down"]);
+    await monitor.close();
+  }));
+
+test("a command that reads in a stopped service's group does not silence its alert", () =>
+  withSimulatedFixture(async (fixture, sim) => {
+    await fixture.create();
+    await fixture.commit(0);
+    await fixture.write(1);
+    await (await fixture.join(IDLE)).close();
+    const { bootstrapServers } = clusterBehind(fixture.kafka);
+    const cli = new Kafka({ bootstrapServers, runtime: sim, clientId: "naru-cli" });
+    await using operator = new LagFixture(cli, "orders", {});
+    await (await operator.join(IDLE)).close();
+
+    const { monitor, messages } = await watchAlerts(fixture.kafka);
+    await sim.clock.after(7 * MINUTE_MS);
+    assert.deepEqual(messages, ["orders is down"]);
+    await monitor.close();
+  }));

@@ -1,7 +1,7 @@
 // Finds the records that a group skipped because it started at the latest offset.
 //
 // A consumer group has done so if it started at an offset that a lookup of the latest offset had
-// returned to a member. A start at a committed offset, or after a seek, is deliberate.
+// returned to a member. A start at a committed offset, or at an earlier offset, is deliberate.
 // A share group has skipped the records before the first one that it acquired, unless its start
 // offset was set.
 //
@@ -97,7 +97,9 @@ export class SkipTracker {
     const offset = group.isShare
       ? Math.min(committed ?? 0, this.#lowestAcquired.get(key) ?? Infinity)
       : this.#latestStart(group.groupId, name, committed);
-    return offset > (this.#initialOffsets.get(key) ?? 0) ? offset : 0;
+    // A consumer group that starts below its commit has reset an out-of-range offset.
+    const initial = this.#initialOffsets.get(key) ?? 0;
+    return offset === initial || (group.isShare && offset < initial) ? 0 : offset;
   }
 
   /** Returns the offset at which a consumer group started if that was the latest one, or else 0. */

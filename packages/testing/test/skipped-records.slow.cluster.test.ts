@@ -81,6 +81,27 @@ test("a client's lookup of the end offset does not turn a commit or a seek into 
   }
 });
 
+test("a reset of an out-of-range commit to the latest offset is a skip", async () => {
+  await using broker = await startLongTimeoutBroker({ topics });
+  await using kafka = new Kafka(broker.clientOptions());
+  await broker.send([book, book]);
+  const commit = { topic: "orders", partition: 0, offset: 50 };
+  await kafka.admin().alterConsumerGroupOffsets("billing", [commit]);
+
+  const options = { groupId: "billing", topics: ["orders"], autoOffsetReset: "latest" } as const;
+  await using consumer = kafka.consumer(options);
+  const handled = Promise.withResolvers<void>();
+  const running = consumer.forEach(() => handled.resolve());
+  while (consumer.assignment().length === 0 || consumer.position(commit) !== 2)
+    await kafka.runtime.clock.after(10);
+  await broker.send(book);
+  await handled.promise;
+
+  await assert.rejects(broker.waitUntilConsumed("billing"), /skipped orders-0 at offset 0/);
+  consumer.stop();
+  await running;
+});
+
 test("a timeout names a consumer that ignored its committed offset", async () => {
   await using broker = await startLongTimeoutBroker({ topics });
   await using kafka = new Kafka(broker.clientOptions());

@@ -108,3 +108,16 @@ test("consume fails if --timeout expires before --exit-at-end is reached", async
   assert.equal(code, 1);
   assert.match(err, /^--timeout expired before the end offsets were reached/);
 });
+
+test("--timeout ends a read promptly after the partition's broker has stopped", async () => {
+  const rig = await CommandRig.startCluster("a");
+  await rig.line("produce t", "a\n");
+  const { clock } = rig.sim;
+  const startMs = clock.monotonicMs();
+  clock.schedule(3_000, () => void rig.brokers.get(1)!.close());
+
+  const { code, out } = await rig.line("consume t --from-beginning --timeout 8000");
+
+  assert.deepEqual([code, out], [0, "a\n"]);
+  assert.ok(clock.monotonicMs() - startMs < 15_000);
+});

@@ -1,4 +1,5 @@
-import type { Cluster, KafkaOptions } from "@naru/client/tools";
+import { abortable, type Cluster, type KafkaOptions } from "@naru/client/tools";
+import { waitAtMost } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import type { ConsumeOptions } from "./consume-options.ts";
 import { consumerFor } from "./consumers.ts";
@@ -17,6 +18,8 @@ const JOIN_GRACE_MS = 10_000;
 const TRANSACTION_WAIT_MS = 5_000;
 /** A read that ends sooner does not check for such transactions. */
 const NOTE_DELAY_MS = 1_000;
+/** Maximum wait for that check after --timeout, because a partition may be offline. */
+const NOTE_WAIT_MS = 1_000;
 
 interface ReadContext {
   readonly cluster: Cluster;
@@ -40,7 +43,13 @@ export async function readTopic(
   const findBlocked = async (waitMs: number): Promise<string[]> => {
     if (isolationLevel !== "read_committed") return [];
     const search = { topic, partitions, waitMs, signal: stop };
-    return (await findBlockedPartitions(cluster, search)).map(blockedText);
+    try {
+      const found = await abortable({ signal: stop }, () => findBlockedPartitions(cluster, search));
+      return found.map(blockedText);
+    } catch (error) {
+      if (stop.aborted) return [];
+      throw error;
+    }
   };
   const printed = new Set<string>();
   const printBlocked = async (waitMs: number): Promise<void> => {
@@ -72,7 +81,7 @@ export async function readTopic(
   });
   if (reason !== "idle") return problemOf(reason, blocked, context);
 
-  await printBlocked(0);
+  await waitAtMost(conditions.clock, NOTE_WAIT_MS, printBlocked(0));
   return exitAtEnd
     ? "--timeout expired before the end offsets were reached. The output is incomplete."
     : undefined;

@@ -113,6 +113,6 @@ test("an interrupted dlt show fails", async () => {
   const rig = await rigWithDeadLetters();
   rig.stop.abort();
 
-  const err = "The command was interrupted. The output is incomplete.";
+  const err = "Interrupted after 0 dead letters. More may be pending.";
   assert.deepEqual(await rig.line(`dlt show ${DLT}`), { code: 1, out: "", err });
 });

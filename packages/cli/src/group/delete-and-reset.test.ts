@@ -187,6 +187,37 @@ test("a reset that fails for one partition exits with 1, and prints the others",
   assert.deepEqual(await rig.line("group reset-offsets app --to +1 --json"), {
     code: 1,
     out: '[{"topic":"b","partition":0,"oldOffset":3,"offset":4}]\n',
-    err: "a-0 was not reset: the broker returned OFFSET_METADATA_TOO_LARGE.",
+    err:
+      "a-0: the records that a listener has completed after offset 10 stay completed. " +
+      "To repeat them, reset to that offset again.\n" +
+      "a-0 was not reset: the broker returned OFFSET_METADATA_TOO_LARGE.",
   });
 });
+
+for (const [to, offsets, isKept] of [
+  ["--to 4", [2, 9], false],
+  ["--to 4", [2, 4], true],
+  ["--to 2", [2, 2], false],
+  ["--to +1", [2, 9], true],
+] as const) {
+  test(`a reset ${to} from ${offsets.join(" and ")} ${isKept ? "keeps" : "repeats"} the completed records`, async () => {
+    const rig = await CommandRig.start({ "offsets.topic.num.partitions": 1 });
+    const options = { bootstrapServers: "localhost:9092", runtime: rig.sim, logger: silentLogger };
+    const admin = new Kafka(options).admin();
+    await rig.line("topic create in --partitions 2");
+    for (const partition of [0, 1])
+      await rig.line(`produce in --partition ${partition}`, "x\n".repeat(9));
+    const metadata = encodeOffsetMetadata(2, [{ from: 5, to: 8 }]);
+    await rig.sim.run(
+      admin.alterConsumerGroupOffsets("app", [
+        { topic: "in", partition: 0, offset: offsets[0], metadata },
+        { topic: "in", partition: 1, offset: offsets[1] },
+      ]),
+    );
+
+    const { err } = await rig.line(`group reset-offsets app ${to}`);
+
+    const [blocked] = await rig.sim.run(admin.listConsumerGroupOffsets("app"));
+    assert.deepEqual([blocked!.metadata !== "", /stay completed/.test(err)], [isKept, isKept]);
+  });
+}

@@ -34,7 +34,7 @@ export const resetDeclaration = {
     "The command prints the old offsets, with which a reset can be undone. An offset outside a " +
     "partition moves to its nearest end, but an offset beyond the end of every partition is " +
     "rejected.\n\n" +
-    "A forward move keeps the records that a listener has completed beyond the new offset. " +
+    "A reset that only moves forward keeps the records that a listener has completed beyond the new offset. " +
     "A missing group is created as a consumer group. A share group receives all records from the new offset again.",
   arguments: [name],
   options: [

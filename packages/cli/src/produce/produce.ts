@@ -60,7 +60,7 @@ export async function produce(
 
     let unsentLine: number | undefined;
     try {
-      const isTyped = options.file === undefined && io.isInteractive;
+      const isTyped = options.file === undefined && io.isStdinTty;
       const pipeline = { recordOf, encode, sender, stop, isTyped };
       unsentLine = await sendLines(linesOf(options, services, io), pipeline);
       // On a slow link, a copy can take longer than `close` waits. Only the signal rejects this.
@@ -148,9 +148,12 @@ function linesOf(options: ProduceOptions, services: Services, io: Io): AsyncIter
   const chunks = untilStopped(input, services.stop);
   if (options.raw) return rawLines(chunks);
 
-  return withoutTrailingBlankLines(lines(chunks, options.file), (count) => {
-    // With a key separator or a schema, no blank line is a record.
-    if ((options.keySeparator ?? schemasOf(options).value) !== undefined) return;
+  const textLines = lines(chunks, options.file);
+  // A key separator, a schema and a blank null marker each define what a blank line means.
+  const hasOwnRule = (options.keySeparator ?? schemasOf(options).value) !== undefined;
+  if (hasOwnRule || options.nullMarker?.trim() === "") return textLines;
+
+  return withoutTrailingBlankLines(textLines, (count) => {
     io.err(
       `Skipped ${count === 1 ? "1 blank line" : `${count} blank lines`} at the end of the input. With --raw, every line is a record.`,
     );

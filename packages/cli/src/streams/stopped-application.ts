@@ -106,10 +106,12 @@ export function inferInternalTopics(
   const ambiguous = topics.filter((topic) => ownersOf(topic).length > 1);
   if (ambiguous.length === 0) return topics;
 
+  const certain = topics.filter((topic) => !ambiguous.includes(topic));
   throw new Error(
     [
       "Nothing was changed, because these topic names fit more than one application ID:",
       ...ambiguous.map((topic) => `  ${topic} (${ownersOf(topic).join(" or ")})`),
+      ...(certain.length > 0 ? [`The application's other topics are: ${certain.join(", ")}`] : []),
       advice,
     ].join("\n"),
   );

@@ -203,7 +203,11 @@ const TABLE = "shop-eu-sales-STATE-STORE-0000000000-changelog";
 const TOOL = "kafka-streams-application-reset";
 
 const resets: [flags: string, deleted: string[], prints: RegExp][] = [
-  ["shop", [], /:\n {2}shop-eu-totals-changelog \(shop or shop-eu\)\nPass --topology/],
+  [
+    "shop",
+    [],
+    /:\n {2}shop-eu-totals-changelog \(shop or shop-eu\)\n(.*other topics.*\n)?Pass --topology/,
+  ],
   ["shop-eu", [], /Nothing was changed/],
   ["shop --topology FILE", [OWN], /^shop-eu-totals-changelog was kept/m],
   ["shop-eu --topology FILE", [EU, GENERATED, TABLE], /was deleted/],
@@ -240,7 +244,10 @@ test("the Kafka tool keeps a topic that may belong to an application without a g
 
   const rejected = await reset();
   assert.equal(rejected.code, 1);
-  assert.match(rejected.err, /shop-eu-totals-changelog \(shop or shop-eu\)\n.*--internal-topics/);
+  assert.match(
+    rejected.err,
+    /changelog \(shop or shop-eu\)\n.*other topics are: shop-\S+\n.*--internal-topics/,
+  );
 
   assert.equal((await reset(` --internal-topics ${OWN}`)).code, 0);
   assert.match((await rig.line("topic list")).out, /^TOPIC.*\nshop-eu-totals-changelog.*\n$/);

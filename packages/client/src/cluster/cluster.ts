@@ -214,8 +214,10 @@ export class Cluster {
     if (view !== undefined && view.brokers.size > 1) {
       this.metadata.merge(view);
       await this.crossCheck.confirmLeaders([]);
+      // Behind a tunnel, an advertised address can be unreachable, or belong to another cluster.
+      const { respondingIds } = this.crossCheck;
       for (const broker of this.metadata.brokers.values())
-        if (!this.#connections.isConnected(broker)) this.#slowAddresses.add(addressName(broker));
+        if (!respondingIds.includes(broker.nodeId)) this.#slowAddresses.add(addressName(broker));
     }
     this.#needsFirstCheck = false;
   }
@@ -344,7 +346,9 @@ export class Cluster {
       const error = topic?.error ?? "NONE";
       throw new ProtocolError(
         error === "NONE" ? "LEADER_NOT_AVAILABLE" : error,
-        `topic ${name}: not ready, the broker returned ${error}.`,
+        error === "NONE"
+          ? `topic ${name}: not ready, a partition has no leader.`
+          : `topic ${name}: not ready, the broker returned ${error}.`,
         { topic: name },
       );
     };

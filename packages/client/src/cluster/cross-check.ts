@@ -54,6 +54,8 @@ interface RoundResult {
 }
 
 export class CrossCheck {
+  /** The brokers that responded to the last round, and belong to this cluster. */
+  respondingIds: readonly number[] = [];
   readonly #cluster: CheckedCluster;
   readonly #sample: BrokerSample;
   readonly #isEnabled: boolean;
@@ -166,6 +168,7 @@ export class CrossCheck {
 
     const { metadata } = this.#cluster;
     const views = sampled.filter(({ view }) => view.clusterId === metadata.clusterId);
+    this.respondingIds = views.map(({ nodeId }) => nodeId);
     if (sampled.length >= RESPONSES_NEEDED) this.#loggedLevels.clear();
 
     // A healthy broker can lag too, so the broker list changes only if the current ones agree.

@@ -125,9 +125,10 @@ export async function resetOffsets({ input, caller }: HandlerContext): Promise<n
     to: "offsets",
     offsets: previewed.map((each) => each.recordLocation()),
   } as const;
+  const keepsCompleted = previewed.some((each) => each.differsFrom("keepsCompleted", false));
   const plan = await planOffsetReset(
     clusterBehind(kafka),
-    { groupId, partitions: [], target, isShareGroup: shareGroup !== undefined },
+    { groupId, partitions: [], target, keepsCompleted, isShareGroup: shareGroup !== undefined },
     CALL_TIMEOUT,
   );
   if (
@@ -138,10 +139,7 @@ export async function resetOffsets({ input, caller }: HandlerContext): Promise<n
     throw httpError(409, `The offsets of group ${groupId} have changed. Preview the reset again.`);
 
   if (shareGroup === undefined) {
-    const offsets = plan.offsets.map((each, index) =>
-      previewed[index]!.differsFrom("keepsCompleted", true) ? { ...each, metadata: "" } : each,
-    );
-    await admin.alterConsumerGroupOffsets(groupId, offsets, CALL_TIMEOUT);
+    await admin.alterConsumerGroupOffsets(groupId, plan.offsets, CALL_TIMEOUT);
   } else {
     const startOffsets = plan.offsets.map((each) => ({ ...each, startOffset: each.offset }));
     await admin.alterShareGroupOffsets(groupId, startOffsets, CALL_TIMEOUT);

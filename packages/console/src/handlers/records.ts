@@ -25,7 +25,10 @@ export async function record(call: HandlerContext): Promise<RecordDetail> {
   return {
     ...shown,
     headers,
-    deadLetter: deadLetterOrigin(call.input.recordLocation(), raw.headers),
+    deadLetter: await deadLetterOrigin(
+      { topic: call.input.text("topic"), headers: raw.headers },
+      call.caller.admin,
+    ),
   };
 }
 

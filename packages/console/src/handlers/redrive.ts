@@ -11,26 +11,51 @@ export async function redrivePlan(call: HandlerContext): Promise<RedrivePlan | n
   const { topic, partition, offset } = call.input.recordLocation();
   const letters = await openDeadLetters(call);
 
-  let source: string | undefined;
-  const isSelected = (letter: DeadLetter): boolean => {
-    source = letter.origin?.topic;
-    return isAt(letter, { topic, partition, offset });
+  let letter: DeadLetter | undefined;
+  const where = (each: DeadLetter): boolean => {
+    if (isAt(each, { topic, partition, offset })) letter = each;
+    return letter === each;
   };
-  const dryRun = { where: isSelected, limit: 1, dryRun: true, signal: call.signal };
-  const { topics } = await letters.redrive(dryRun).catch((error: unknown) => {
-    if ((error as { code?: string }).code !== "NO_RETRY_TOPIC" || source === undefined) throw error;
-    return letters.redrive({ ...dryRun, to: source });
-  });
-  const [to] = Object.keys(topics);
+  const { bootstrapServers, hasCredentials } = clusterBehind(call.caller.kafka);
+  const commandFor = (to: string): string =>
+    `naru dlt redrive ${topic} --at ${partition}:${offset} --to ${to}${serverFlag(bootstrapServers)}`;
+
+  const to = await letters.redrive({ where, limit: 1, dryRun: true, signal: call.signal }).then(
+    ({ topics }) => Object.keys(topics)[0],
+    (error: unknown) => {
+      if ((error as { code?: string }).code !== "NO_RETRY_TOPIC") throw error;
+      return sourceOf(letter!, commandFor("TOPIC"), call);
+    },
+  );
   if (to === undefined) return null;
 
-  const { bootstrapServers, hasCredentials } = clusterBehind(call.caller.kafka);
-  return {
-    to,
-    isRetryTopic: to !== source,
-    command: `naru dlt redrive ${topic} --at ${partition}:${offset} --to ${to}${serverFlag(bootstrapServers)}`,
-    needsCredentials: hasCredentials,
+  const isRetryTopic = to !== letter!.origin?.topic;
+  return { to, isRetryTopic, command: commandFor(to), needsCredentials: hasCredentials };
+}
+
+/** Returns the source topic as the destination. Throws if the user must choose one. */
+async function sourceOf(
+  { origin, record }: DeadLetter,
+  command: string,
+  { caller }: HandlerContext,
+): Promise<string> {
+  const reject = (reason: string): never => {
+    throw httpError(409, `${reason} Choose a destination with: ${command}`);
   };
+
+  const { isRetryHeader } = await import("../records/dead-letter-origin.ts");
+  if (origin === undefined) return reject("The record does not name its source topic.");
+  if (record.headers.some(([name]) => isRetryHeader(name)))
+    return reject(
+      "The record's listener uses retry topics, but the first one was not found. " +
+        "It may have a custom name, or you may lack DESCRIBE on its group.",
+    );
+
+  await caller.admin.describeTopic(origin.topic, CALL_TIMEOUT).catch((error: unknown) => {
+    if ((error as { code?: string }).code !== "UNKNOWN_TOPIC_OR_PARTITION") throw error;
+    reject(`The source topic ${origin.topic} does not exist.`);
+  });
+  return origin.topic;
 }
 
 /** Sends one dead letter to the previewed topic, and marks it as handled. */
@@ -41,11 +66,17 @@ export async function redrive(call: HandlerContext): Promise<null> {
     throw httpError(400, "The destination must be a topic other than the dead-letter topic.");
 
   const letters = await openDeadLetters(call);
-  const { count } = await letters.redrive({
-    where: (letter) => isAt(letter, location),
-    limit: 1,
-    to,
-  });
+  const { partitions } = await call.caller.admin.describeTopic(to, CALL_TIMEOUT);
+  const where = (letter: DeadLetter): boolean => {
+    if (!isAt(letter, location)) return false;
+    // The record keeps its partition.
+    requireLeaders(
+      to,
+      partitions.filter(({ partition }) => partition === letter.origin?.partition),
+    );
+    return true;
+  };
+  const { count } = await letters.redrive({ where, limit: 1, to });
   if (count > 0) return null;
 
   throw httpError(

@@ -67,7 +67,7 @@ export class Alerting {
   /** Restores the alert state of an earlier run from a history, and stores future state there. */
   attachHistory(history: History | undefined): void {
     this.#history = history;
-    this.#stored = new StoredGroups(history);
+    this.#stored = new StoredGroups(history, this.#options.clock.nowMs());
     const sent = JSON.parse(history?.kept("alerts") ?? "[]") as [string | null, SentAlert][];
     for (const [groupId, each] of sent) this.#rules.sent.set(groupId, each);
   }

@@ -166,7 +166,7 @@ function replayMembership(watched: ClusterState, record: GroupRecord, timeMs: nu
     const group = watched.groups.get(record.key.group);
     applyEpoch(group, { epoch: generation, timeMs, memberCount: members.length });
     if (group === undefined || members.length === 0) return;
-    group.lastClientId = members[0]!.clientId;
+    for (const { clientId } of members) group.addClient(clientId);
     applySubscription(group, subscribedTopicsIn(members[0]!.subscription));
     group.timeoutMs = members.reduce(
       (shortest, member) => Math.min(shortest, member.sessionTimeout, member.rebalanceTimeout),
@@ -177,7 +177,7 @@ function replayMembership(watched: ClusterState, record: GroupRecord, timeMs: nu
   } else if (record.type === "ConsumerGroupMemberMetadata") {
     const group = watched.groups.get(record.key.groupId);
     if (group === undefined) return;
-    group.lastClientId = record.value!.clientId;
+    group.addClient(record.value!.clientId);
     applySubscription(group, record.value!.subscribedTopicNames);
   }
 }

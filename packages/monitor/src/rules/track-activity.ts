@@ -12,5 +12,5 @@ export function trackActivity(
   if (group.startsMs.length > 0) group.wasActive(group.startsMs.at(-1)!);
   for (const { committedMs } of positions) if (committedMs > 0) group.wasActive(committedMs);
 
-  group.lastClientId = group.members[0]?.clientId ?? group.lastClientId;
+  for (const { clientId } of group.members) group.addClient(clientId);
 }

@@ -5,9 +5,8 @@ import { STALLED_AFTER_MS } from "./health.ts";
 /**
  * The longest series of commits without a member that counts as offset resets. A reset looks like
  * the commit of a consumer that assigns its own partitions, but such a consumer keeps committing.
- * It is less likely in a group that has had members.
  */
-const RESETS_MAX = { simple: 2, other: 5 };
+const RESETS_MAX = 5;
 
 /** Determines whether the latest commit is an offset reset, and not a consumer's progress. */
 export function trackResets(group: GroupState, positions: readonly Position[]): void {
@@ -16,8 +15,8 @@ export function trackResets(group: GroupState, positions: readonly Position[]): 
   resets.count = seriesLength(group, commitMs);
   resets.lastMs = commitMs;
 
-  group.isReset =
-    resets.count > 0 && resets.count <= RESETS_MAX[group.isSimple ? "simple" : "other"];
+  // In a group that never had members, such commits are the usual ones.
+  group.isReset = !group.isSimple && resets.count > 0 && resets.count <= RESETS_MAX;
   // The jump of the offset would count as a commit rate.
   if (group.isReset) for (const { moves } of positions) while (moves.length > 1) moves.remove(0);
 }
@@ -27,8 +26,6 @@ function seriesLength(group: GroupState, commitMs: number): number {
   const { count, lastMs } = group.resets;
   if (group.hasMembers || commitMs <= (group.rebalancesMs.at(-1) ?? 0)) return 0;
   if (commitMs === lastMs) return count;
-  // The first poll reads the earlier commits of a running consumer all at once.
-  if (lastMs === 0 && group.isSimple && group.usualGapMs > 0) return Infinity;
 
   return commitMs - lastMs <= Math.max(STALLED_AFTER_MS, 3 * group.usualGapMs) ? count + 1 : 1;
 }

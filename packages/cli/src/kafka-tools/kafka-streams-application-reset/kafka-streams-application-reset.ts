@@ -161,12 +161,11 @@ async function plan(
   const partitions = (await admin.describeTopics(topics)).flatMap(
     ({ name: topic, partitions: all }) => all.map(({ partition }) => ({ topic, partition })),
   );
-  const { offsets, notes } = await planOffsetReset(cluster, { groupId, partitions, target });
-  for (const { text } of notes) io.out(text);
   // The state is deleted, so no record after the new offset stays completed.
-  return offsets
-    .filter(({ topic }) => topics.includes(topic))
-    .map(({ topic, partition, offset }) => ({ topic, partition, offset }));
+  const request = { groupId, partitions, target, keepsCompleted: false };
+  const { offsets, notes } = await planOffsetReset(cluster, request);
+  for (const { text } of notes) io.out(text);
+  return offsets.filter(({ topic }) => topics.includes(topic));
 }
 
 async function inputTarget({ options, groupId, services }: ResetContext): Promise<ResetTarget> {

@@ -30,6 +30,8 @@ export interface ResetRequest {
   readonly partitions: readonly TopicPartition[];
   readonly target: ResetTarget;
   /** Whether the start offsets of a share group take the place of committed offsets. */
+  /** Whether completed records stay completed. Default: unless the reset is a replay. */
+  readonly keepsCompleted?: boolean;
   readonly isShareGroup?: boolean;
 }
 
@@ -88,7 +90,7 @@ export async function planOffsetReset(
   const view = await cluster.refresh([...new Set(partitions.map(({ topic }) => topic))]);
 
   const notes: ResetPlan["notes"] = [];
-  const offsets = partitions.map(({ topic, partition }, index) => {
+  const moves = partitions.map(({ topic, partition }, index) => {
     const [startOffset, endOffset] = [starts[index]!, ends[index]!];
     const commit = current.get(nameOfPartition({ topic, partition }));
     const { offset: stored = null, lag = -1 } = commit ?? {};
@@ -100,15 +102,18 @@ export async function planOffsetReset(
     const origin = target.to === "shift" ? oldOffset : stored;
     const before = { topic, partition, committed: origin, startOffset, endOffset };
     const offset = newOffset(target, before, offsetsAtTime[index] ?? -1, notes);
+    return { commit, planned: { ...before, committed, oldOffset, offset } };
+  });
 
-    const move = { offset, startOffset, endOffset };
+  const distances = moves.map(({ commit, planned }) => planned.offset - (commit ?? planned).offset);
+  const keepsCompleted = request.keepsCompleted ?? !isReplay(target, distances);
+  const offsets = moves.map(({ commit, planned }) => {
+    const ids = { clusterId: view.clusterId, topicId: topicIdOf(view, planned.topic) };
     const effect = request.isShareGroup
-      ? shareResetEffect(move, commit)
-      : consumerResetEffect(move, commit, {
-          ids: { clusterId: view.clusterId, topicId: topicIdOf(view, topic) },
-          keepsCompleted: !isReplay(target, offset - (stored ?? offset)),
-        });
-    return { ...before, committed, oldOffset, offset, ...effect };
+      ? shareResetEffect(planned, commit)
+      : consumerResetEffect(planned, commit, { ids, keepsCompleted });
+    if (effect.metadata !== "" && target.to !== "current") notes.push(keptRecordsNote(planned));
+    return { ...planned, ...effect };
   });
 
   return { offsets, notes };
@@ -133,10 +138,24 @@ function topicIdOf({ topics }: ClusterView, topic: string): string | undefined {
   return topicId === ZERO_UUID ? undefined : topicId;
 }
 
-/** Whether a move by `distance` requests all later records, including the completed ones. */
-function isReplay(target: ResetTarget, distance: number): boolean {
-  if (target.to === "earliest" || (target.to === "shift" && target.by < 0)) return true;
-  return target.to === "offset" || target.to === "time" ? distance <= 0 : distance < 0;
+/**
+ * Whether a reset requests all later records, including the completed ones. One partition that
+ * moves back shows that, even if a blocked partition moves forward to the same time.
+ */
+function isReplay(target: ResetTarget, distances: readonly number[]): boolean {
+  if (target.to === "current" || target.to === "latest") return false;
+  if (target.to === "shift") return target.by < 0;
+  if (target.to === "earliest") return true;
+  return distances.some((each) => each < 0) || distances.every((each) => each === 0);
+}
+
+function keptRecordsNote(planned: NewOffset): ResetPlan["notes"][number] {
+  return {
+    isWarning: true,
+    text:
+      `${nameOfPartition(planned)}: the records that a listener has completed after offset ` +
+      `${planned.offset} stay completed. To repeat them, reset to that offset again.`,
+  };
 }
 
 async function currentOffsets(

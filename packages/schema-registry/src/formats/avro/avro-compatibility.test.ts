@@ -61,6 +61,7 @@ test("a changed time unit, decimal scale or logical type is incompatible", () =>
     [millis, logical("int", "date"), CHANGED],
     [decimal(9, 4), decimal(9, 2), CHANGED],
     [decimal(9), decimal(9, 2), CHANGED],
+    ["string", decimal(9, 2), CHANGED],
     [money(4), money(2), CHANGED],
     [{ ...fixed(16), logicalType: "uuid" }, money(2), CHANGED],
     [logical("bytes", "big-decimal"), decimal(9, 2), CHANGED],

@@ -111,7 +111,11 @@ function candidateBranches(branches: readonly AvroType[], writer: AvroType): Avr
 
 /** Adding or removing a logical type is compatible, because it only documents the stored value. */
 function compareMeanings(reader: AvroType, writer: AvroType): Problems {
-  const [read, written] = [reader, writer].map(logicalMeaningOf);
+  // Avro promotes between bytes and strings, but the bytes of a decimal are not text.
+  const hasBytes = reader.kind === "bytes" || writer.kind === "bytes";
+  const [read, written] = [reader, writer].map((type) =>
+    hasBytes && type.kind === "string" ? "string" : logicalMeaningOf(type),
+  );
   if (read === undefined || written === undefined || read === written) return [];
   return problem(
     "LOGICAL_TYPE_MISMATCH",
