@@ -201,6 +201,8 @@ export interface RedrivePlan {
   readonly to: string;
   /** Whether `to` is a retry topic of the group that failed, and not the source topic. */
   readonly isRetryTopic: boolean;
+  /** The groups that consume the dead letter's topic, and so may have processed it. */
+  readonly readers: readonly string[];
   /** The equivalent CLI command. */
   readonly command: string;
   /** Whether the command also needs the user's `--command-config`. */

@@ -51,30 +51,26 @@ test("the destination is the first retry topic if the group has one", () =>
     assert.equal((await admin.listOffsets([retry]))[0]!.offset, 1);
   }));
 
-for (const [headers, message] of [
-  [{ "retry_topic-attempts": "2" }, /first one was not found.* --at 0:1 --to TOPIC/],
-  [{ "kafka_dlt-original-topic": "gone" }, /source topic gone does not exist.* --to TOPIC/],
-] as const) {
-  test(`no destination is guessed for a letter with ${JSON.stringify(headers)}`, () =>
-    withConsole(async ({ kafka, request }) => {
-      await writeLetters(kafka, headers);
-      await assert.rejects(redrivePlan(await request(LETTER)), { status: 409, message });
-    }));
-}
-
-test("a record in a retry topic or in its source topic is not a dead letter", () =>
-  withConsole(async ({ admin }) => {
-    const offsets = [{ topic: "refunds", partition: 0, offset: 0 }];
-    for (const suffix of ["-again", "-dlt"])
-      await admin.alterConsumerGroupOffsets(`shop${suffix}`, offsets);
-    const headers = Object.entries({
-      "kafka_original-topic": "refunds",
-      "retry_topic-attempts": "2",
-    }).map(([key, value]) => ({ key, value: Buffer.from(value) }));
-
-    const deadLetterSuffixes = [];
-    for (const suffix of ["", "_retry", "-retry-1000", "-again", "-dlt", "-failed"])
-      if (await deadLetterOrigin({ topic: `refunds${suffix}`, headers }, admin))
-        deadLetterSuffixes.push(suffix);
-    assert.deepEqual(deadLetterSuffixes, ["-dlt", "-failed"]);
+test("a letter whose source topic is gone names the command for another destination", () =>
+  withConsole(async ({ kafka, request }) => {
+    await writeLetters(kafka, { "kafka_dlt-original-topic": "gone" });
+    const message = /source topic gone does not exist.* --at 0:1 --to TOPIC/;
+    await assert.rejects(redrivePlan(await request(LETTER)), { status: 409, message });
   }));
+
+test("the plan names the groups that consume the letter's topic", () =>
+  withConsole(async ({ kafka, admin, request }) => {
+    await writeLetters(kafka, { "retry_topic-attempts": "2" });
+    await admin.alterConsumerGroupOffsets("shop-dlt", [LETTER]);
+
+    const plan = await redrivePlan(await request(LETTER));
+    assert.deepEqual([plan!.to, plan!.readers], ["refunds", ["shop-dlt"]]);
+  }));
+
+test("a record in a retry topic or in its source topic is not a dead letter", () => {
+  const headers = [{ key: "kafka_original-topic", value: Buffer.from("refunds") }];
+  const suffixes = ["", "_retry", "-retry-1000", "-dlt", "-noretry"].filter((suffix) =>
+    deadLetterOrigin({ ...LETTER, topic: `refunds${suffix}` }, headers),
+  );
+  assert.deepEqual(suffixes, ["-dlt", "-noretry"]);
+});

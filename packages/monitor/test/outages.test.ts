@@ -331,8 +331,9 @@ test("days without a monitor do not make a service that has just stopped abandon
     await fixture.commit(0);
     await fixture.write(1);
     await clock.after(15 * MINUTE_MS);
-    const facts = { state: "Stable", subscribedTopics: [], coveredTopics: [], startsMs: [] };
-    const stored = { untilMs: clock.nowMs() - 80 * HOUR_MS, usualGapMs: 0, facts };
+    const untilMs = clock.nowMs() - 80 * HOUR_MS;
+    const facts = { state: "Stable", subscribedTopics: [], coveredTopics: [], startsMs: [untilMs] };
+    const stored = { untilMs, usualGapMs: 0, facts };
     const notes = new Map([["lives", JSON.stringify([["orders", stored]])]]);
 
     const { monitor, messages } = await watchAlerts(fixture.kafka, notes);
@@ -355,5 +356,24 @@ test("a command that reads in a stopped service's group does not silence its ale
     const { monitor, messages } = await watchAlerts(fixture.kafka);
     await sim.clock.after(7 * MINUTE_MS);
     assert.deepEqual(messages, ["orders is down"]);
+    await monitor.close();
+  }));
+
+test("a job that commits without joining alerts, although a command once read in its group", () =>
+  withSimulatedFixture(async (fixture, sim) => {
+    await fixture.create();
+    await fixture.write(9);
+    const { bootstrapServers } = clusterBehind(fixture.kafka);
+    const cli = new Kafka({ bootstrapServers, runtime: sim, clientId: "naru-cli" });
+    await using operator = new LagFixture(cli, "orders", {});
+    await (await operator.join(IDLE)).close();
+
+    const { monitor, messages } = await watchAlerts(fixture.kafka);
+    for (let offset = 1; offset < 8; offset += 1) {
+      await fixture.commit(offset);
+      await sim.clock.after(MINUTE_MS);
+    }
+    await sim.clock.after(6 * MINUTE_MS);
+    assert.equal(monitor.alertStatus("orders")!.state, "firing", messages.join());
     await monitor.close();
   }));

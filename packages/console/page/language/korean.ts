@@ -290,6 +290,8 @@ export const korean = {
     "레코드를 해당 그룹의 첫 번째 재시도 토픽으로 보내고, 이 데드 레터를 처리 완료로 표시합니다.",
   "Sends the record to its source topic, where every consumer group receives it, and marks this dead letter as handled.":
     "레코드를 원래 토픽으로 보내고, 이 데드 레터를 처리 완료로 표시합니다. 그 토픽의 모든 컨슈머 그룹이 이 레코드를 받습니다.",
+  "These groups consume this topic, and may have processed the record: {0}":
+    "다음 그룹이 이 토픽을 소비하며, 이 레코드를 이미 처리했을 수 있습니다: {0}",
   "It arrives after newer records of the same key, and can overwrite their results.":
     "같은 키의 더 새로운 레코드보다 나중에 도착하므로 그 결과를 덮어쓸 수 있습니다.",
   "Sent to {0} and marked as handled.": "{0} 토픽으로 보내고 처리 완료로 표시했습니다.",

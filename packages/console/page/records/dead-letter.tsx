@@ -80,7 +80,7 @@ function Redrive({ topic, partition, offset }: RecordLocation): VNode {
 }
 
 function RedriveForm(props: { plan: RedrivePlan; onSubmit: () => Promise<void> }): VNode {
-  const { to, isRetryTopic } = props.plan;
+  const { to, isRetryTopic, readers } = props.plan;
 
   return (
     <Form action="Redrive" onSubmit={props.onSubmit}>
@@ -92,6 +92,14 @@ function RedriveForm(props: { plan: RedrivePlan; onSubmit: () => Promise<void> }
             : "Sends the record to its source topic, where every consumer group receives it, and marks this dead letter as handled.",
         )}
       </p>
+      {readers.length > 0 && (
+        <p class="note warn">
+          {t(
+            "These groups consume this topic, and may have processed the record: {0}",
+            readers.join(", "),
+          )}
+        </p>
+      )}
       <p class="note warn">
         {t("It arrives after newer records of the same key, and can overwrite their results.")}
       </p>

@@ -25,10 +25,7 @@ export async function record(call: HandlerContext): Promise<RecordDetail> {
   return {
     ...shown,
     headers,
-    deadLetter: await deadLetterOrigin(
-      { topic: call.input.text("topic"), headers: raw.headers },
-      call.caller.admin,
-    ),
+    deadLetter: deadLetterOrigin(call.input.recordLocation(), raw.headers),
   };
 }
 

@@ -30,12 +30,22 @@ export async function redrivePlan(call: HandlerContext): Promise<RedrivePlan | n
   if (to === undefined) return null;
 
   const isRetryTopic = to !== letter!.origin?.topic;
-  return { to, isRetryTopic, command: commandFor(to), needsCredentials: hasCredentials };
+  const readers = readersOf(topic, call);
+  return { to, isRetryTopic, readers, command: commandFor(to), needsCredentials: hasCredentials };
+}
+
+/** A retry topic with a custom name looks like a dead-letter topic that has a handler. */
+function readersOf(topic: string, { view }: HandlerContext): string[] {
+  return view
+    .summaries()
+    .filter(({ topics }) => topics.some((each) => each.topic === topic))
+    .map(({ groupId }) => groupId)
+    .filter((groupId) => groupId !== `${topic}.redrive`);
 }
 
 /** Returns the source topic as the destination. Throws if the user must choose one. */
 async function sourceOf(
-  { origin, record }: DeadLetter,
+  { origin }: DeadLetter,
   command: string,
   { caller }: HandlerContext,
 ): Promise<string> {
@@ -43,14 +53,7 @@ async function sourceOf(
     throw httpError(409, `${reason} Choose a destination with: ${command}`);
   };
 
-  const { isRetryHeader } = await import("../records/dead-letter-origin.ts");
   if (origin === undefined) return reject("The record does not name its source topic.");
-  if (record.headers.some(([name]) => isRetryHeader(name)))
-    return reject(
-      "The record's listener uses retry topics, but the first one was not found. " +
-        "It may have a custom name, or you may lack DESCRIBE on its group.",
-    );
-
   await caller.admin.describeTopic(origin.topic, CALL_TIMEOUT).catch((error: unknown) => {
     if ((error as { code?: string }).code !== "UNKNOWN_TOPIC_OR_PARTITION") throw error;
     reject(`The source topic ${origin.topic} does not exist.`);

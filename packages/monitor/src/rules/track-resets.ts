@@ -17,6 +17,8 @@ export function trackResets(group: GroupState, positions: readonly Position[]): 
 
   // In a group that never had members, such commits are the usual ones.
   group.isReset = !group.isSimple && resets.count > 0 && resets.count <= RESETS_MAX;
+  // An application that commits without joining has no client ID that the monitor could see.
+  if (resets.count > RESETS_MAX && group.isConsoleOnly) group.lastClientId = "";
   // The jump of the offset would count as a commit rate.
   if (group.isReset) for (const { moves } of positions) while (moves.length > 1) moves.remove(0);
 }

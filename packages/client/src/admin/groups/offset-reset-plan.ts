@@ -30,9 +30,9 @@ export interface ResetRequest {
   readonly partitions: readonly TopicPartition[];
   readonly target: ResetTarget;
   /** Whether the start offsets of a share group take the place of committed offsets. */
+  readonly isShareGroup?: boolean;
   /** Whether completed records stay completed. Default: unless the reset is a replay. */
   readonly keepsCompleted?: boolean;
-  readonly isShareGroup?: boolean;
 }
 
 /** A partition's offsets before the reset. */
