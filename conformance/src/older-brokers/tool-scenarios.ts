@@ -49,7 +49,6 @@ async function naru(context: ScenarioContext, line: string, input = ""): Promise
     write: async (bytes) => void (stdout += Buffer.from(bytes).toString()),
     progress: () => {},
     isStderrTty: false,
-    isStdinTty: false,
     isInteractive: false,
     input: Readable.from([Buffer.from(input)]),
     outputEnded: new AbortController().signal,

@@ -176,13 +176,12 @@ class Terminal implements Io {
   readonly errors: string[] = [];
   readonly isStderrTty = false;
   readonly isInteractive: boolean;
-  readonly isStdinTty: boolean;
   readonly input: AsyncIterable<Uint8Array>;
   readonly outputEnded: AbortSignal;
 
   constructor(input: string, { isInteractive, outputEnd }: CommandRig) {
     this.input = chunksOf(input);
-    this.isInteractive = this.isStdinTty = isInteractive;
+    this.isInteractive = isInteractive;
     this.outputEnded = outputEnd.signal;
   }
 

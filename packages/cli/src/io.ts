@@ -14,8 +14,6 @@ export interface Io {
   progress(text: string): void;
   /** Whether standard error is a terminal. */
   readonly isStderrTty: boolean;
-  /** Whether standard input is a terminal. */
-  readonly isStdinTty: boolean;
   /** Whether standard input and standard output are both terminals. */
   readonly isInteractive: boolean;
   readonly input: AsyncIterable<Uint8Array>;
@@ -93,9 +91,6 @@ export function processIo(): Io {
     isStderrTty: stderr.isTTY,
     // These are getters because Node creates stdin on first access, and most commands never need
     // it.
-    get isStdinTty() {
-      return process.stdin.isTTY;
-    },
     get isInteractive() {
       return process.stdin.isTTY && stdout.isTTY;
     },

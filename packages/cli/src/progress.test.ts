@@ -17,7 +17,6 @@ function recordingIo(isStderrTty: boolean): { io: Io; updates: string[]; lines: 
       updates.push(text);
     },
     isStderrTty,
-    isStdinTty: false,
     isInteractive: false,
     input: (async function* (): AsyncGenerator<Uint8Array> {})(),
     outputEnded: new AbortController().signal,

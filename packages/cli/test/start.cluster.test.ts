@@ -117,7 +117,6 @@ test("a signal during startup stops the broker once startup completes", async ()
     write: async () => {},
     progress() {},
     isStderrTty: false,
-    isStdinTty: false,
     isInteractive: false,
     input: (async function* () {})(),
     outputEnded: new AbortController().signal,
@@ -204,20 +203,24 @@ test(
 );
 
 test(
-  "a signal stops a producer that is waiting for input, and earlier lines are written",
+  "a signal stops a producer that is waiting for input, and only Ctrl-C is a success",
   slow,
   async () => {
     const broker = await started("--memory", "--port", "0");
     const at = ["--bootstrap-server", `localhost:${broker.port}`];
-    const child = naru("produce", "typed", "--json", ...at);
-    child.write("one\n");
-    // Wait until a consumer can read the record.
-    const read = ["consume", "typed", "--from-beginning", "--max-messages", "1", ...at];
-    while ((await finished(read)).output !== "one\n");
-    child.signal("SIGINT");
-    const { code } = await child.exited;
-    assert.equal(code, 0);
-    assert.match(child.output, /"topic":"typed","records":1,/);
+    for (const [signal, exitCode] of [
+      ["SIGINT", 0],
+      ["SIGTERM", 1],
+    ] as const) {
+      const child = naru("produce", signal, "--json", ...at);
+      child.write("one\n");
+      // Wait until a consumer can read the record. The last read leaves the producer idle.
+      const read = ["consume", signal, "--from-beginning", "--timeout", "200", ...at];
+      while ((await finished(read)).output !== "one\n");
+      child.signal(signal);
+      assert.equal((await child.exited).code, exitCode);
+      assert.match(child.output, /"records":1,/);
+    }
     await stopped(broker, "SIGTERM");
   },
 );

@@ -16,8 +16,8 @@ export const produceDeclaration = {
     "--value-schema or --key-schema serializes that part again. That can change the branch of " +
     "an Avro union: a long above 2^53, or bytes, can become a string. Remove the field to write " +
     "the JSON text. A header name that is not valid UTF-8 is not copied exactly.\n\n" +
-    "A signal before the end of a file or pipe is an error, and the command prints the line " +
-    "number to resume from. Ctrl-C ends text that is typed at a terminal without an error.\n\n" +
+    "A signal before the end of the input is an error, and the command prints the line " +
+    "number to resume from. Ctrl-C ends text input without an error while no more is waiting.\n\n" +
     "With JSON input, the command reads about five seconds ahead of the delivered records. If the " +
     "network stalls, sends can still exceed max.block.ms or delivery.timeout.ms. For records above " +
     "1 MiB, set max.request.size in --command-config, and max.message.bytes on the topic.",

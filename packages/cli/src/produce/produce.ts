@@ -4,7 +4,7 @@ import {
   type ProducerOptions,
   type ProducerRecord,
 } from "@naru/client/tools";
-import type { WarningOwner } from "@naru/runtime";
+import type { Clock, WarningOwner } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import { Progress } from "../progress.ts";
 import { withCluster, type Services } from "../services.ts";
@@ -22,6 +22,8 @@ import { untilStopped } from "./until-stopped.ts";
 /** Input lines arrive in bulk, so larger batches and a short linger improve throughput. */
 const BATCH_BYTES = 65_536;
 const LINGER_MS = 5;
+/** An input that has delivered nothing for this long has no backlog. */
+const IDLE_MS = 100;
 
 /** The steps that a line passes through. */
 interface Pipeline {
@@ -33,8 +35,8 @@ interface Pipeline {
   readonly encode: RecordEncoder | undefined;
   readonly sender: RecordSender;
   readonly stop: AbortSignal;
-  /** Whether the input is typed at a terminal, where Ctrl-C is a regular way to end it. */
-  readonly isTyped: boolean;
+  readonly clock: Clock;
+  readonly isFile: boolean;
 }
 
 /** Runs `produce`. Returns 0 if every line was written. */
@@ -60,8 +62,14 @@ export async function produce(
 
     let unsentLine: number | undefined;
     try {
-      const isTyped = options.file === undefined && io.isStdinTty;
-      const pipeline = { recordOf, encode, sender, stop, isTyped };
+      const pipeline = {
+        recordOf,
+        encode,
+        sender,
+        stop,
+        clock,
+        isFile: options.file !== undefined,
+      };
       unsentLine = await sendLines(linesOf(options, services, io), pipeline);
       // On a slow link, a copy can take longer than `close` waits. Only the signal rejects this.
       if (isCopy) await producer.flush({ signal: stop }).catch(() => {});
@@ -107,8 +115,9 @@ async function sendLines(
   chunks: AsyncIterable<Uint8Array[]>,
   pipeline: Pipeline,
 ): Promise<number | undefined> {
-  const { sender, stop, isTyped } = pipeline;
+  const { sender, stop, clock, isFile } = pipeline;
   let lineNumber = 1;
+  let idleSinceMs = clock.monotonicMs();
 
   for await (const chunk of chunks) {
     // After a signal, the last line may be incomplete.
@@ -117,9 +126,13 @@ async function sendLines(
     await sendChunk(chunk, lineNumber, pipeline);
     if (sender.failure !== undefined) return undefined;
     lineNumber += chunk.length;
+    idleSinceMs = clock.monotonicMs();
   }
 
-  return stop.aborted && !isTyped ? lineNumber : undefined;
+  // Ctrl-C is the regular way to end typed input, or an endless pipe such as `tail -f`.
+  const isIdle = !isFile && clock.monotonicMs() - idleSinceMs >= IDLE_MS;
+  const isRegularEnd = isIdle && stop.reason === "SIGINT";
+  return stop.aborted && !isRegularEnd ? lineNumber : undefined;
 }
 
 async function sendChunk(
