@@ -110,9 +110,10 @@ export interface ListenerOptions {
   /** Maximum bytes buffered for the handler, divided among the partitions. Default: 16 MiB. */
   readonly maxBufferedBytes?: number | undefined;
   /**
-   * Leaves the waiting records of a hot or failing key in the log, so that the other keys continue.
-   * `true` allows 8 such keys per partition, and a number up to 128 sets the limit. Their records
-   * are fetched again. Requires a group, and `ordering: "key"` without `orderingKey`.
+   * With `ordering: "key"`, the waiting records of a hot or failing key stay in the log and are
+   * fetched again, so that the other keys continue. `false` turns that off. A number up to 128
+   * limits the isolated keys of a partition that are not failing. Default: 16, or off with
+   * `orderingKey` or without a group.
    */
   readonly isolateHotKeys?: boolean | number | undefined;
   /** Time in ms without records between `idle` events. Default: 60,000. */

@@ -42,7 +42,7 @@ export interface ListenerLoad {
   readonly waitingRecords: number;
   /** Only with `ordering: "key"` or `"none"`. Excludes paused and stopped partitions. */
   readonly limitedPartitions: readonly LimitedPartition[];
-  /** The number of keys whose waiting records stay in the log. Always set with `isolateHotKeys`. */
+  /** The number of keys whose waiting records stay in the log. Set if keys can be isolated. */
   readonly isolatedKeys?: number;
   /** The total bytes that were fetched again for such keys. Set with `isolatedKeys`. */
   readonly rereadBytes?: number;

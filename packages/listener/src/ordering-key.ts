@@ -4,8 +4,8 @@ import { failureOf } from "./delivery/failure.ts";
 import type { Work } from "./delivery/running-batch.ts";
 import { Reject } from "./hold-and-reject.ts";
 
-/** The limits of `isolateHotKeys`. `max` keys take less than half of the offset metadata. */
-export const ISOLATED_KEYS = { default: 8, max: 128 };
+/** The isolated keys of a partition. `max` keys take less than half of the offset metadata. */
+export const ISOLATED_KEYS = { advancingDefault: 16, max: 128 };
 
 /** The order in which the records of one partition are processed. */
 export type Ordering = "partition" | "key" | "none";

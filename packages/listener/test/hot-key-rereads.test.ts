@@ -23,7 +23,6 @@ async function run({ isFailing = false, seconds = 30 }) {
       groupId: "g",
       ordering: "key",
       concurrency: 50,
-      isolateHotKeys: true,
       maxBufferedBytes: 1_000_000,
       consumer: { autoOffsetReset: "earliest" },
     } as const;

@@ -90,9 +90,10 @@ export class HotPartition {
       return { topic: "t", key, value: String(this.entries.push(entry) - 1) };
     });
 
-    await using producer = this.kafka.producer(
-      isSynced ? {} : { acks: 1, enableIdempotence: false },
-    );
+    await using producer = this.kafka.producer({
+      batchSize: 2_048,
+      ...(!isSynced && { acks: 1, enableIdempotence: false }),
+    });
     await producer.send(records);
     return this.entries.slice(first);
   }
@@ -105,7 +106,6 @@ export class HotPartition {
       groupId: "g",
       ordering: "key",
       concurrency: 20,
-      isolateHotKeys: true,
       maxBufferedBytes: BUFFER_BYTES,
       retry: { backoff: { delay: 1_000 } },
       ...options,

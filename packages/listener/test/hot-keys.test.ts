@@ -1,4 +1,4 @@
-// Goal: with `isolateHotKeys`, a hot or failing key delays only itself, and nothing is skipped.
+// Goal: a hot or failing key delays only itself, and nothing is skipped.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sample, slow } from "@naru/harness/test-size";
@@ -30,8 +30,9 @@ const kinds = {
 } as const;
 
 for (const [kind, options] of sample(Object.entries(kinds))) {
-  for (const isolateHotKeys of [true, false]) {
-    test(`with ${kind}, other keys ${isolateHotKeys ? "pass" : "wait for"} an import`, () =>
+  for (const isolateHotKeys of [undefined, false]) {
+    const isOn = isolateHotKeys !== false;
+    test(`with ${kind}, other keys ${isOn ? "pass" : "wait for"} an import`, () =>
       HotPartition.run(async (partition) => {
         const listener = await partition.join({ ...options, isolateHotKeys });
         await partition.send(1_500, () => "hot");
@@ -39,13 +40,10 @@ for (const [kind, options] of sample(Object.entries(kinds))) {
         await partition.sleep(1_000);
 
         const { isolatedKeys, waitingRecords } = listener.state();
-        assert.equal(isolatedKeys, isolateHotKeys ? 1 : undefined);
-        assert.equal(
-          others.filter(({ doneCount }) => doneCount > 0).length,
-          isolateHotKeys ? 10 : 0,
-        );
+        assert.equal(isolatedKeys, isOn ? 1 : undefined);
+        assert.equal(others.filter(({ doneCount }) => doneCount > 0).length, isOn ? 10 : 0);
         assert.ok(waitingRecords! * 400 < BUFFER_BYTES);
-        if (!isolateHotKeys) return;
+        if (!isOn) return;
 
         await assertFinishes(partition);
         assert.equal(listener.state().isolatedKeys, 0);
@@ -63,32 +61,6 @@ test("keys that keep up are not isolated, and nothing is read again", () =>
     await assertFinishes(partition);
     assert.equal(listener.state().rereadBytes, 0);
   }));
-
-for (const [isolateHotKeys, keyCount] of [
-  [true, 8],
-  [2, 2],
-] as const) {
-  test(`isolateHotKeys: ${isolateHotKeys} isolates ${keyCount} failing keys, and one more stalls`, () =>
-    HotPartition.run(async (partition) => {
-      partition.fails = isHot;
-      const listener = await partition.join({ isolateHotKeys });
-      const sendFailingKey = async (index: number): Promise<number> => {
-        await partition.send(300, () => `hot-${index}`);
-        const [other] = await partition.send(1, () => "other");
-        await partition.sleep(3_000);
-        return other!.doneCount;
-      };
-
-      for (let index = 0; index < keyCount; index += 1)
-        assert.equal(await sendFailingKey(index), 1);
-      assert.equal(await sendFailingKey(keyCount), 0);
-      assert.partialDeepStrictEqual(listener.state(), {
-        isolatedKeys: keyCount,
-        limitedPartitions: [{ bound: "memory" }],
-      });
-      await assertFinishes(partition);
-    }));
-}
 
 test("a failing isolated key is reported as stuck, and holds the committed offset", () =>
   HotPartition.run(async (partition) => {
@@ -177,18 +149,6 @@ test("a batch that fills waits for an isolated key's refill, but not for maxWait
     );
   }));
 
-test("a high limit isolates many interleaved keys", () =>
-  HotPartition.run(async (partition) => {
-    await partition.send(8_000, (index) => `hot-${index % 40}`);
-    const [other] = await partition.send(1, () => "other");
-    partition.fails = isHot;
-    const listener = await partition.join({ isolateHotKeys: 128, maxBufferedBytes: 1e6 });
-    await partition.sleep(3_000);
-
-    assert.deepEqual([other!.doneCount, listener.state().isolatedKeys], [1, 40]);
-    await assertFinishes(partition);
-  }));
-
 test("a close that times out names the running record, not the committed offset", () =>
   HotPartition.run(async (partition) => {
     await partition.send(1_000, () => "hot");
@@ -219,10 +179,10 @@ test("rows end at their last record if the previous owner had divided the isolat
     await partition.sleep(10_000);
     await first.stop();
 
-    await partition.send(300, () => "later-but-failing");
+    await partition.send(300, (index) => (index === 1 ? "other" : "later-but-failing"));
     partition.fails = ({ row }) => row === "hot/stuck" || row.startsWith("later");
     const next = await partition.join({ maxBufferedBytes: 400_000 });
-    await partition.sleep(5_000);
+    await partition.sleep(10_000);
     assert.ok(next.state().isolatedKeys! > 0);
     await assertFinishes(partition, { mayRepeat: true });
   }));

@@ -1,10 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { Hold } from "@naru/listener";
 import { keysOf, LoggedService } from "./logged-service.fixture.ts";
 
 const CODE = "[NARU_KEYS_BLOCK_PARTITION]";
 const OPTIONS = {
   ordering: "key",
+  isolateHotKeys: false,
   concurrency: 20,
   maxBufferedBytes: 100_000,
   consumer: { maxPollRecords: 10 },
@@ -42,33 +44,34 @@ async function warningsOf({ options, keyAt, count = 2_000, handlerMs = 500, fail
 const mixed = (index: number): string => (index % 2 === 0 ? "hot" : `${index}`);
 const fourKeys = (index: number): string => `${index % 4}`;
 
-test("a key's long backlog gets one warning with the facts and the remedy", async () => {
+test("a key's long backlog gets one warning with the facts", async () => {
   const warnings = await warningsOf({ keyAt: () => "import" });
 
   assert.equal(warnings.length, 1);
+  assert.match(warnings[0]!, /later records of t-0 .* maxBufferedBytes\. 19 of 20 slots are idle/);
   assert.match(
     warnings[0]!,
-    /later records of t-0 .* maxBufferedBytes, while 19 of 20 slots are idle/,
-  );
-  assert.match(
-    warnings[0]!,
-    /largest key has 100% of the first \d+ waiting .* Set isolateHotKeys: true/,
+    /largest key has (\d+) of the first \1 waiting records, from offset \d+\. .*: 0 of 1\./,
   );
 });
 
 for (const [name, load, pattern] of [
-  ["a hot key among others", { keyAt: mixed }, /Set isolateHotKeys/],
-  ["a key with a slow handler", { keyAt: () => "a", handlerMs: 12_000 }, /100%/],
-  ["a failing key", { keyAt: mixed, fails: (key) => key === "hot" }, /offset 0, and has failed/],
+  ["a hot key among others", { keyAt: mixed }, /: 0 of \d+\./],
+  ["a key with a slow handler", { keyAt: () => "a", handlerMs: 12_000 }, /: 0 of 1\./],
+  [
+    "a failing key",
+    { keyAt: mixed, fails: (key) => key === "hot" },
+    /from offset 0\. .*: 1 of 1\./,
+  ],
   [
     "two failing keys",
     { keyAt: (index) => `${index % 3 === 2 ? index : index % 3}`, fails: (key) => Number(key) < 2 },
-    /(49|50|51)%/,
+    /: 2 of 2\./,
   ],
   [
     "a failing key in batches",
     { options: { batch: true }, keyAt: mixed, fails: (key) => key === "hot" },
-    /has failed/,
+    /: 1 of 1\./,
   ],
   [
     "a failing key that fills the offset metadata",
@@ -81,15 +84,34 @@ for (const [name, load, pattern] of [
     },
     /could not list more completed records/,
   ],
-  [
-    "a custom ordering key",
-    { options: { orderingKey: () => "one" }, keyAt: String },
-    /offset \d+\. Make that key's records succeed sooner/,
-  ],
+  ["a custom ordering key", { options: { orderingKey: () => "one" }, keyAt: String }, /: 0 of 1\./],
   [
     "more hot keys than may be isolated",
     { options: { isolateHotKeys: 1 }, keyAt: (index) => (index < 1_000 ? "a" : "b") },
-    /limit of 1 keys\. Raise it/,
+    /: 0 of 1\./,
+  ],
+  [
+    "the failure of 40 keys",
+    {
+      keyAt: (index) => (index % 3 === 0 ? `${index}` : `down-${index % 40}`),
+      fails: (key) => key.startsWith("down"),
+    },
+    /: 40 of 40\./,
+  ],
+  [
+    "the failure of more keys than may be isolated",
+    {
+      options: { isolateHotKeys: undefined, maxBufferedBytes: 400_000 },
+      keyAt: (index) => (index % 2 === 0 ? `${index}` : `down-${index}`),
+      handlerMs: 1,
+      fails: (key) => key.startsWith("down"),
+    },
+    /largest key has 1 of the first (\d+) .*: \1 of \1\./,
+  ],
+  [
+    "a failing key among equally busy ones",
+    { keyAt: fourKeys, fails: (key, ms) => key === "0" && ms > 10_000, count: 3_000 },
+    /: 1 of \d\./,
   ],
 ] satisfies [string, Load, RegExp][]) {
   test(`${name} gets one warning`, async () => {
@@ -110,7 +132,7 @@ for (const [name, load] of Object.entries<Load>({
   "an outage that ends": { keyAt: fourKeys, fails: (_, ms) => ms > 10_000 && ms < 130_000 },
   "an outage with many keys": { keyAt: String, fails: (_, ms) => ms > 2_000 },
   "a hanging dependency": { keyAt: () => "a", handlerMs: 1e9 },
-  "an isolated key": { options: { isolateHotKeys: true }, keyAt: mixed },
+  "an isolated key": { options: { isolateHotKeys: undefined }, keyAt: mixed },
   "partition order": { options: { ordering: "partition" }, keyAt: mixed },
   "records that wait in a retry topic": {
     options: { retryableTopic: { backoff: { delay: 600_000 } } },
@@ -156,24 +178,16 @@ for (const [name, concurrency] of [
     }));
 }
 
-test("equally busy keys in separate partitions get no warning, unless one fails", () =>
+test("records that are held for an hour get one warning when they stop the others", () =>
   LoggedService.run(async (service) => {
-    for (const partition of [0, 1, 2])
-      await service.send(
-        keysOf(1_000, () => `${partition}`),
-        partition,
-      );
-    await service.listen(OPTIONS, async (key) => {
-      await service.sleep(500);
-      assert.notEqual(key, "2");
+    await service.send(keysOf(2_000));
+    await service.listen({ ...OPTIONS, isolateHotKeys: undefined }, (key) => {
+      if (Number(key) % 5 === 0) throw new Hold("not paid", { delayMs: 3_600_000 });
     });
     await service.sleep(240_000);
 
-    assert.deepEqual(
-      service.linesWith(CODE).map((line) => /t-\d/.exec(line)![0]),
-      ["t-2"],
-    );
-  }, 3));
+    assert.equal(service.linesWith(CODE).length, 1);
+  }));
 
 test("a second stall gets a second warning", () =>
   LoggedService.run(async (service) => {

@@ -129,7 +129,13 @@ for (const [bound, maxBufferedBytes, recordCount] of [
   test(`state() names the ${bound} bound while it holds a partition back`, () =>
     withSimulatedBroker(1, async (sim, kafka) => {
       let isFixed = false;
-      const options = { groupId: "g", ordering: "key", concurrency: 5, maxBufferedBytes } as const;
+      const options = {
+        groupId: "g",
+        ordering: "key",
+        concurrency: 5,
+        maxBufferedBytes,
+        isolateHotKeys: false,
+      } as const;
       const listener = new KafkaListeners(kafka).listen("t", options, (message) => {
         if (message === "0" && !isFixed) throw new Error("the account is locked");
       });

@@ -75,6 +75,8 @@ class Model {
       groupId: "g",
       ordering: "key",
       concurrency: SLOTS,
+      // The model expects every waiting record to be in memory.
+      isolateHotKeys: false,
       maxBufferedBytes: BUDGET_BYTES,
       retry: { backoff: { delay: 4_000 } },
       consumer: { ...consumer, autoOffsetReset: "earliest", maxPartitionFetchBytes: 20_000 },

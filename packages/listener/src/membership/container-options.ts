@@ -19,7 +19,7 @@ export interface ContainerOptions extends Processors {
   readonly concurrency: number;
   readonly ordering: Ordering;
   readonly orderingKey?: OrderingKey | undefined;
-  /** The number of keys that each partition may isolate. */
+  /** The number of advancing keys that each partition may isolate. */
   readonly isolatedKeysMax?: number | undefined;
   /** Whether the handler receives batches. */
   readonly isBatch: boolean;

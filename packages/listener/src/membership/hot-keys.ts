@@ -1,7 +1,8 @@
 import { ErrorReporter, type AssignedPartition, type AssignmentReader } from "@naru/client/parts";
 import type { Clock, Logger, Timer } from "@naru/runtime";
+import type { Completions } from "../delivery/completions.ts";
 import type { LimitedPartition } from "../listener-state.ts";
-import type { IsolatedKeys } from "../scheduling/hot-keys/isolated-keys.ts";
+import { IsolationPolicy } from "../scheduling/hot-keys/isolation-policy.ts";
 import { Refills } from "../scheduling/hot-keys/refills.ts";
 import type { PartitionWorker } from "../scheduling/partition-worker.ts";
 import type { WorkQueue } from "../scheduling/work-queue.ts";
@@ -9,6 +10,8 @@ import type { OffsetCommits } from "./offset-commits.ts";
 
 /** A partition that receives records within this time is not stalled. */
 const CHECK_MS = 100;
+/** A search visits every waiting record, so one that finds nothing is not repeated at once. */
+const SEARCH_PAUSE_MS = 1_000;
 const RETRY_MS = 500;
 
 /** The workers of a consumer's partitions. */
@@ -25,7 +28,8 @@ export interface HotKeysOptions {
   readonly reader: AssignmentReader;
   readonly workers: Workers;
   readonly queue: WorkQueue;
-  /** Per partition. With 0, only the keys of a previous owner are continued. */
+  readonly completions: Completions;
+  /** The advancing keys per partition. With 0, only the keys of a previous owner are continued. */
   readonly isolatedKeysMax: number;
 }
 
@@ -33,8 +37,8 @@ export interface HotKeysOptions {
 interface Watched {
   /** Its position at the last check, if a bound limited it then. */
   limitedAt: number | undefined;
-  /** Whether it has changed since it was last searched for long lanes, which is expensive. */
-  hasChanged: boolean;
+  /** The earliest time of the next search for keys to isolate. */
+  searchAtMs: number;
   refills: Refills | undefined;
   /** The earliest time of its next fetch. Infinity while one is in flight. */
   fetchAtMs: number;
@@ -45,12 +49,14 @@ export class HotKeys {
   /** The size of the record batches that were fetched again. */
   rereadBytes = 0;
   readonly #options: HotKeysOptions;
+  readonly #policy: IsolationPolicy;
   readonly #errors: ErrorReporter;
   readonly #watched = new Map<PartitionWorker, Watched>();
   #timer: Timer | undefined;
 
   constructor(options: HotKeysOptions) {
     this.#options = options;
+    this.#policy = new IsolationPolicy(options.isolatedKeysMax, options.completions);
     this.#errors = new ErrorReporter(options.logger, "listener: isolated keys", options.clock);
   }
 
@@ -61,12 +67,11 @@ export class HotKeys {
 
     let watched = this.#watched.get(worker);
     if (watched === undefined) {
-      watched = { limitedAt: undefined, hasChanged: true, refills: undefined, fetchAtMs: 0 };
+      watched = { limitedAt: undefined, searchAtMs: 0, refills: undefined, fetchAtMs: 0 };
       this.#watched.set(worker, watched);
       this.#scheduleCheck();
     }
 
-    watched.hasChanged = true;
     if (hasKeys && watched.fetchAtMs === 0) void this.#refill(worker, watched);
   }
 
@@ -94,11 +99,12 @@ export class HotKeys {
     const assigned = workers.assignedOf(worker)!;
     const keys = worker.openIsolatedKeys();
     keys.shareBytes = reader.shareBytes(assigned);
+    keys.batchBytes = assigned.batchBytes;
 
     // Only the consumer's position passes transaction markers and deleted records.
     const position = worker.offsets.size === 0 ? assigned.position : worker.offsets.position;
     const hasRetired = keys.retireCaughtUp(position);
-    const hasFreed = isStalled && this.#relieve(keys, watched);
+    const hasFreed = isStalled && this.#relieve(worker, watched);
 
     if (watched.fetchAtMs <= clock.monotonicMs()) watched.fetchAtMs = 0;
     if (hasRetired || hasFreed) this.#resume(worker);
@@ -106,9 +112,13 @@ export class HotKeys {
   }
 
   /** Isolates more keys, and drops records. Returns whether it did either. */
-  #relieve(keys: IsolatedKeys, watched: Watched): boolean {
-    const hasIsolated = watched.hasChanged && keys.isolateLongLanes(this.#options.isolatedKeysMax);
-    watched.hasChanged = false;
+  #relieve(worker: PartitionWorker, watched: Watched): boolean {
+    const keys = worker.isolatedKeys!;
+    const nowMs = this.#options.clock.monotonicMs();
+    if (nowMs < watched.searchAtMs) return keys.trim();
+
+    const hasIsolated = keys.isolate(this.#policy.choose(worker));
+    if (!hasIsolated) watched.searchAtMs = nowMs + SEARCH_PAUSE_MS;
     return keys.trim() || hasIsolated;
   }
 

@@ -3,11 +3,22 @@ import { BatchHistory } from "../delivery/batch-history.ts";
 import type { Delivery, Lane } from "../delivery/delivery.ts";
 import { orderingKeyOf, type Ordering, type OrderingKey } from "../ordering-key.ts";
 
+/** The number of latest records that show whether keys are equally busy. */
+const RECENT_COUNT = 512;
+/**
+ * Equally busy keys are within `factor` of the busiest one, and have `ratio` of the records. A key
+ * beyond `rareFactor` is other traffic, which they would block.
+ */
+const EVEN = { factor: 3, ratio: 0.9, rareFactor: 32 };
+
 /** The lanes of a partition: one for all records, or one for each key with unprocessed records. */
 export class Lanes {
   readonly #ordering: Ordering;
   readonly #orderingKey: OrderingKey | undefined;
   readonly #lanes = new Map<string, Lane>();
+  /** The keys of the latest records, in a ring. Empty until a record waits for its key. */
+  #recent: string[] = [];
+  #recentCount = 0;
 
   constructor(ordering: Ordering, orderingKey: OrderingKey | undefined) {
     this.#ordering = ordering;
@@ -20,6 +31,19 @@ export class Lanes {
 
   get all(): Iterable<Lane> {
     return this.#lanes.values();
+  }
+
+  /** Whether the latest records belong to several equally busy keys that take turns. */
+  get areEquallyBusy(): boolean {
+    const names = this.#recent;
+    const counts = Array.from(Map.groupBy(names, (name) => name).values(), (each) => each.length);
+    const turnCount = names.filter((name, index) => name !== names[index - 1]).length;
+    if (turnCount <= 2 * counts.length) return false;
+
+    const countMax = Math.max(...counts);
+    const busy = counts.filter((count) => count * EVEN.factor >= countMax);
+    if (busy.length < 2 || Math.min(...counts) * EVEN.rareFactor < countMax) return false;
+    return busy.reduce((sum, count) => sum + count) >= names.length * EVEN.ratio;
   }
 
   /** Forgets a lane whose deliveries have moved elsewhere. */
@@ -38,6 +62,8 @@ export class Lanes {
       this.#lanes.set(name, lane);
     }
     delivery.lane = lane;
+    if (this.#ordering === "key" && (lane.isBusy || this.#recentCount > 0))
+      this.#recent[this.#recentCount++ % RECENT_COUNT] = lane.name;
 
     if (lane.isBusy) {
       lane.waiting.push(delivery);
@@ -54,6 +80,8 @@ export class Lanes {
 
     lane.isBusy = false;
     if (this.#ordering === "key") this.#lanes.delete(lane.name);
+    if (this.#lanes.size === 0 && this.#recentCount > 0)
+      [this.#recent, this.#recentCount] = [[], 0];
     return undefined;
   }
 

@@ -5,7 +5,6 @@ import { workOf, type Work } from "../delivery/running-batch.ts";
 import type { Ordering, OrderingKey } from "../ordering-key.ts";
 import type { Completions } from "../delivery/completions.ts";
 import { IsolatedKeys } from "./hot-keys/isolated-keys.ts";
-import type { KeyProgress } from "./hot-keys/key-stall.ts";
 import { KeyBatch, keysPerBatch, startMembers, type KeyBatchLimits } from "./key-batch.ts";
 import { Lanes } from "./lanes.ts";
 import { OutageProbes } from "./outage-probes.ts";
@@ -52,12 +51,11 @@ export class PartitionWorker implements TopicPartition {
   readonly source: PartitionSource;
   readonly keyBatches: KeyBatchLimits | undefined;
   readonly offsets: PartitionOffsets;
+  readonly lanes: Lanes;
   /** Set with `keyBatches`. */
   readonly probes: OutageProbes | undefined;
   /** Set by `openIsolatedKeys`. */
   isolatedKeys: IsolatedKeys | undefined;
-  /** Set while the partition is checked for a stall. */
-  keyProgress: KeyProgress | undefined;
   /** While true, no delivery is started. */
   isPaused = false;
   /** The record that stopped the partition, until the partition is resumed. */
@@ -72,7 +70,6 @@ export class PartitionWorker implements TopicPartition {
   readonly #ready = new ReadyDeliveries();
   /** Kept apart from first attempts, because retries never wait for offset metadata. */
   readonly #readyRetries = new ReadyDeliveries<Work<PartitionWorker>>();
-  readonly #lanes: Lanes;
   readonly #completions: Completions | undefined;
   #inProgress = 0;
   #lastQueuedMs = 0;
@@ -102,7 +99,7 @@ export class PartitionWorker implements TopicPartition {
     this.offsets = new PartitionOffsets({
       limitsMetadata: ordering !== "partition" && !hasOpenRecords,
     });
-    this.#lanes = new Lanes(ordering, orderingKey);
+    this.lanes = new Lanes(ordering, orderingKey);
     // The number of open records that fit must not depend on how they were fetched.
     this.#memory = new RecordMemory(hasOpenRecords ? 0 : OWN_BUFFER_BYTES);
   }
@@ -200,7 +197,7 @@ export class PartitionWorker implements TopicPartition {
     return (this.isolatedKeys ??= new IsolatedKeys({
       offsets: this.offsets,
       memory: this.#memory,
-      lanes: this.#lanes,
+      lanes: this.lanes,
       onReady: (delivery) => this.#ready.push(delivery),
     }));
   }
@@ -249,7 +246,7 @@ export class PartitionWorker implements TopicPartition {
     // Mark: a record of a failed batch runs as a probe
     if (batch.size === 0 && this.probes!.start(first)) batch.sizeMax = 1;
 
-    const keyCount = this.#lanes.size + (this.isolatedKeys?.size ?? 0);
+    const keyCount = this.lanes.size + (this.isolatedKeys?.size ?? 0);
     const counts = { recordCount: this.deliveryCount, keyCount };
     const members = startMembers(batch, {
       ready: this.#ready,
@@ -393,7 +390,7 @@ export class PartitionWorker implements TopicPartition {
     if (this.isolatedKeys?.intercept(delivery)) return;
     if (!isUnprocessed) return this.#memory.release(delivery);
 
-    const isReady = this.#lanes.add(delivery);
+    const isReady = this.lanes.add(delivery);
     if (isReady) this.#ready.push(delivery);
     // The copy of the key retains a block of Node's buffer pool.
     if (!isReady || this.keyBatches !== undefined) dropCopiesOf(delivery.record);
@@ -402,9 +399,8 @@ export class PartitionWorker implements TopicPartition {
   #remove(delivery: Delivery): void {
     const { previous, next, memory, lane } = delivery;
     this.#memory.release(delivery);
-    this.keyProgress?.add(delivery);
 
-    const follower = lane && this.#lanes.advance(lane);
+    const follower = lane && this.lanes.advance(lane);
     // A member of the same batch is finished or parked next.
     if (follower?.isInProgress === false) this.#ready.push(follower);
 

@@ -97,7 +97,7 @@ export function dropCopiesOf(record: InternalRecord): void {
   record.dropCopies?.();
 }
 
-function bytesOf(record: InternalRecord): number {
+export function bytesOf(record: InternalRecord): number {
   const sizeBytes = record.sizeBytes ?? record.serializedKeySize + record.serializedValueSize;
   return sizeBytes + DELIVERY_BYTES;
 }

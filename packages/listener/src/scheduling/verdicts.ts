@@ -121,6 +121,7 @@ export class Verdicts {
     if (worker.isClosed) return;
 
     const { clock, dueRetries, ready, fillSlots } = this.#options;
+    delivery.retryAtMs = atMs;
     delivery.retryTimer = clock.schedule(Math.max(0, atMs - clock.monotonicMs()), () => {
       delivery.retryTimer = undefined;
       // A record of a retry topic also waits here, before its first attempt.

@@ -2,7 +2,7 @@ import type { ConfigProblem } from "@naru/config";
 import type { ListenerOptions } from "../listener-options.ts";
 import { chainProblem } from "../retry-topics/topic-chain.ts";
 import { retryableTopicRules } from "./listener-rules.ts";
-import type { ListenerSettings } from "./listener-settings.ts";
+import { noIsolationReason, type ListenerSettings } from "./listener-settings.ts";
 import { validateOptions } from "./option-rules.ts";
 import { isValidSubscription, sharedTopic } from "./subscription.ts";
 
@@ -175,15 +175,6 @@ function noDeadLetterTopicReason(listener: ListenerSettings): string | undefined
   if (topics.pattern !== undefined) return "the topics are a RegExp, and it requires topic names.";
   if (groupId === undefined) return "it requires a groupId.";
   if (reply === true) return "reply is set, and an error is returned to the caller.";
-  return undefined;
-}
-
-function noIsolationReason(listener: ListenerSettings): string | undefined {
-  const { groupId, groupType, ordering, orderingKey } = listener;
-  if (groupType === "share") return "a share group does not order records by key.";
-  if (ordering !== "key") return `ordering is '${ordering}', and it requires 'key'.`;
-  if (orderingKey !== undefined) return "orderingKey is set, and only Kafka keys can be isolated.";
-  if (groupId === undefined) return "it requires a groupId.";
   return undefined;
 }
 

@@ -40,9 +40,20 @@ export const defaultSettings: Pick<ListenerSettings, DefaultedOption> = {
 /** After a crash, an open transaction blocks read_committed consumers until it times out. */
 export const transactionalSettings = { ...defaultSettings, handlerTimeoutMs: 10_000 };
 
-/** Returns how many keys each partition may isolate. */
-export function isolatedKeysMaxOf({ isolateHotKeys }: ListenerSettings): number {
-  return isolateHotKeys === true ? ISOLATED_KEYS.default : Number(isolateHotKeys ?? 0);
+/** Returns how many advancing keys each partition may isolate. With 0, it isolates no keys. */
+export function isolatedKeysMaxOf(settings: ListenerSettings): number {
+  const { isolateHotKeys = noIsolationReason(settings) === undefined } = settings;
+  return isolateHotKeys === true ? ISOLATED_KEYS.advancingDefault : Number(isolateHotKeys);
+}
+
+/** Returns why a listener cannot isolate keys, if it cannot. */
+export function noIsolationReason(listener: ListenerSettings): string | undefined {
+  const { groupId, groupType, ordering, orderingKey } = listener;
+  if (groupType === "share") return "a share group does not order records by key.";
+  if (ordering !== "key") return `ordering is '${ordering}', and it requires 'key'.`;
+  if (orderingKey !== undefined) return "orderingKey is set, and only Kafka keys can be isolated.";
+  if (groupId === undefined) return "it requires a groupId.";
+  return undefined;
 }
 
 /** Returns the topics to which failed records go. `deadLetterTopic` is a chain without retries. */

@@ -132,7 +132,7 @@ export const conflicts: readonly Partial<Plan>[] = [
 ];
 
 /** The values of `isolateHotKeys` that the processes take in turn. */
-const ISOLATION_LIMITS = [true, 1, 128, false];
+const ISOLATION_LIMITS = [undefined, 1, 128, false];
 /** Small enough that a hot row fills it. */
 const ISOLATION_BUFFER_BYTES = 30_000;
 
@@ -149,6 +149,7 @@ export function listenerOptionsOf(
     concurrency,
     handlerTimeoutMs,
     maxBufferedBytes,
+    isolateHotKeys: false,
     ...(plan.isolateHotKeys && {
       isolateHotKeys: ISOLATION_LIMITS[processIndex % ISOLATION_LIMITS.length],
       maxBufferedBytes: maxBufferedBytes ?? ISOLATION_BUFFER_BYTES,

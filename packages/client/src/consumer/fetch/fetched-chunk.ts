@@ -118,10 +118,10 @@ export class FetchedChunk {
   }
 
   /**
-   * Scans the batch headers. Returns the next fetch offset, the leader epochs, and whether the
-   * complete batches are followed by corrupt data.
+   * Scans the batch headers. Returns the next fetch offset, the leader epochs, the size of the
+   * complete batches, and whether they are followed by corrupt data.
    */
-  scan(): { offset: number; epochs: readonly EpochSpan[]; isCorrupt: boolean } {
+  scan(): { offset: number; epochs: readonly EpochSpan[]; wholeBytes: number; isCorrupt: boolean } {
     let offset = this.nextOffset;
     const epochs: EpochSpan[] = [];
     let position = 0;
@@ -138,7 +138,8 @@ export class FetchedChunk {
       position += batch.lengthBytes;
     }
 
-    return { offset, epochs, isCorrupt: batchFrameAt(this.#bytes, position) !== "truncated" };
+    const isCorrupt = batchFrameAt(this.#bytes, position) !== "truncated";
+    return { offset, epochs, wholeBytes: position, isCorrupt };
   }
 
   /** Returns the next record, or undefined at the end of the chunk. */

@@ -4,15 +4,16 @@ import type { Delivery, Lane, RawRecord } from "../../delivery/delivery.ts";
 /**
  * A key whose waiting records stay in the log, except for the next few.
  *
- *   its offsets   x x x m m m d d d d d . . .     x: processed    m: in memory    d: dropped
- *                       ^ head
+ *   its offsets   x x x m m m d d d d d m m . .     x: processed    m: in memory    d: dropped
+ *                       ^ head          ^ tail
  *                             ^ readTo  ^ droppedTo
  *
- * Its records complete in order, so the offset of its head describes all of them.
+ * Its records complete in order, so the offset of its head describes all of them. It has a tail
+ * only if the budget for rereads did not allow it to drop more.
  *
  * Invariants:
  *   - each of its records before `readTo` is processed or in memory
- *   - the partition has passed none of its records from both `readTo` and `droppedTo` on
+ *   - each of its records from both `readTo` and `droppedTo` on is in the tail, or not yet passed
  */
 export class IsolatedKey {
   /** Keys with the same hash share this state. That can delay records, but skips none. */
@@ -21,7 +22,9 @@ export class IsolatedKey {
   readonly lane: Lane;
   /** The delivery that is ready, in progress or waiting for a retry. */
   head: Delivery | undefined;
-  /** The memory of its deliveries. */
+  /** The deliveries after its dropped records, or beyond its quota. */
+  readonly tail = new Fifo<Delivery>();
+  /** The memory of its deliveries, except those of the tail. */
   bytes = 0;
   /**
    * The memory that it kept when it was last trimmed, which grows as it processes records. Its
@@ -33,7 +36,7 @@ export class IsolatedKey {
   droppedTo = 0;
   /** Before this offset, a colliding key had its own lane. */
   isolatedAt = 0;
-  /** Whether it ran low, and has not reached its quota since. */
+  /** Whether it ran low, and has not come near its quota since. */
   isRefilling = false;
 
   constructor(hash: number, lane: Lane = { name: "", isBusy: true, waiting: new Fifo() }) {
@@ -51,7 +54,18 @@ export class IsolatedKey {
   }
 
   get deliveryCount(): number {
-    return this.head === undefined ? 0 : 1 + this.lane.waiting.size;
+    return this.tail.size + (this.head === undefined ? 0 : 1 + this.lane.waiting.size);
+  }
+
+  /** The number of offsets that it must read again. */
+  get droppedSpan(): number {
+    return Math.max(0, this.droppedTo - this.readTo);
+  }
+
+  /** Returns how many more offsets it must read again if it drops all up to this delivery. */
+  spanTo({ record, nextOffset }: Delivery): number {
+    if (this.hasDropped) return nextOffset - this.droppedTo;
+    return nextOffset - (this.tail.peek()?.record ?? record).offset;
   }
 
   /** Returns an offset that divides its processed records from the others. */
@@ -66,7 +80,7 @@ export class IsolatedKey {
     return offset >= this.isolatedAt || key!.toString("latin1") === this.lane.name;
   }
 
-  /** Leaves the next record of the partition in the log. */
+  /** Leaves its next record in the log. */
   drop({ record, nextOffset }: Delivery): void {
     if (!this.hasDropped) this.readTo = record.offset;
     this.droppedTo = nextOffset;

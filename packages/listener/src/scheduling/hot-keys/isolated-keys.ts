@@ -4,14 +4,15 @@ import type { Delivery, Lane, RawRecord } from "../../delivery/delivery.ts";
 import type { Lanes } from "../lanes.ts";
 import type { PartitionOffsets } from "../partition-offsets.ts";
 import type { StartPosition } from "../progress.ts";
-import { dropCopiesOf, type RecordMemory } from "../record-memory.ts";
+import { bytesOf, DELIVERY_BYTES, dropCopiesOf, type RecordMemory } from "../record-memory.ts";
 import { IsolatedKey } from "./isolated-key.ts";
-import { hashOfLane, longLanes } from "./long-lanes.ts";
+import { isBlocked, type KeyQueue } from "./key-queues.ts";
+import { RereadBudget } from "./reread-budget.ts";
 
 /** The part of a partition's memory that its isolated keys divide. They yield to other keys. */
 const MEMORY_RATIO = { min: 1 / 2, max: 3 / 4 };
-/** A key's refill begins when it uses less than this part of its quota. */
-const REFILL_RATIO = 1 / 2;
+/** The parts of its quota below which a key's refill begins, and needs another fetch. */
+const REFILL_RATIOS = { begin: 1 / 8, end: 3 / 4 };
 /** A trimmed key regains this part of each processed record's memory. The next trim may drop it. */
 const REGROWTH_RATIO = 1 / 4;
 
@@ -30,6 +31,9 @@ export interface WorkerParts {
 export class IsolatedKeys {
   /** The partition's share of the memory. */
   shareBytes = 0;
+  /** The usual size of a record batch, which is the least that a fetch returns. */
+  batchBytes = 0;
+  readonly budget = new RereadBudget();
   readonly #parts: WorkerParts;
   readonly #byHash = new Map<number, IsolatedKey>();
   readonly #byLane = new Map<Lane | undefined, IsolatedKey>();
@@ -55,7 +59,10 @@ export class IsolatedKeys {
   }
 
   deliveries(): Delivery[] {
-    return this.all.flatMap(({ head, lane }) => (head ? [head, ...lane.waiting] : []));
+    return this.all.flatMap(({ head, lane, tail }) => [
+      ...(head ? [head, ...lane.waiting] : []),
+      ...tail,
+    ]);
   }
 
   has({ lane }: Delivery): boolean {
@@ -70,21 +77,55 @@ export class IsolatedKeys {
   inherit({ offset: start, keys = [] }: StartPosition): void {
     // Mark: a new owner inherits isolated keys
     this.#mayBeAhead = true;
+    this.budget.restartAt(start);
     for (const { hash, offset } of keys)
       Object.assign(this.#add(new IsolatedKey(hash)), { readTo: offset, droppedTo: start });
   }
 
-  /** Isolates the keys with the longest lanes, if the metadata fits. Returns whether it did. */
-  isolateLongLanes(keyCountMax: number): boolean {
+  /** Returns the queues that can be isolated. */
+  eligible(queues: readonly KeyQueue[]): KeyQueue[] {
+    if (queues.length === 0) return [];
+
+    // The position of a hash would mark the earlier records of a colliding lane as processed.
+    const byHash = Map.groupBy(this.#parts.lanes.all, hashOfLane);
+    return queues.filter(
+      ({ head, key }) => key ?? byHash.get(hashOfLane(head.lane!))!.length === 1,
+    );
+  }
+
+  /** Returns how many more offsets may be dropped, if a queue becomes one of this many keys. */
+  remainingSpanFor({ head, size, span }: KeyQueue, keyCount: number): number {
+    if (this.#isUnbudgeted(keyCount)) return Infinity;
+
+    const { memory, offsets } = this.#parts;
+    const recordsPerBatch = this.batchBytes / (bytesOf(head.record) - DELIVERY_BYTES);
+    const refillBytes = (this.#poolBytes / keyCount) * (1 - REFILL_RATIOS.begin);
+    const recordsPerRefill = refillBytes / memory.bytesAlone(head);
+
+    // A record batch is fetched once for each refill that takes some of its records.
+    const readsMin = (recordsPerBatch * (size / span)) / recordsPerRefill;
+    return this.budget.remainingAt(offsets.position, readsMin);
+  }
+
+  /** Isolates the keys of these queues, or drops their tails. Returns whether it did. */
+  isolate(queues: readonly KeyQueue[]): boolean {
+    const withTails = queues.flatMap(({ key }) => key ?? []);
+    for (const key of withTails) this.#dropTail(key);
+
+    const lanes = queues.filter(({ key }) => key === undefined).map(({ head }) => head.lane);
+    return this.#isolateLanes(new Set(lanes)) || withTails.length > 0;
+  }
+
+  /** Returns false if the offset metadata would not fit. */
+  #isolateLanes(chosen: ReadonlySet<Lane | undefined>): boolean {
     const { offsets, memory, lanes } = this.#parts;
-    const chosen = new Set<Lane | undefined>(longLanes(lanes, keyCountMax - this.size));
     if (chosen.size === 0) return false;
 
     const isChosen = ({ lane }: Delivery): boolean => chosen.has(lane);
     if (!offsets.fitsWithout(isChosen, keyTableBytes(this.size + chosen.size))) return false;
 
     // Mark: keys are isolated
-    for (const lane of chosen as Set<Lane>) {
+    for (const lane of chosen as ReadonlySet<Lane>) {
       lanes.delete(lane);
       this.#add(new IsolatedKey(hashOfLane(lane), lane)).isolatedAt = offsets.position;
     }
@@ -99,16 +140,19 @@ export class IsolatedKeys {
 
   /** Drops the waiting deliveries beyond each key's quota. Returns whether there were any. */
   trim(): boolean {
-    const { position, inheritedEnd } = this.#parts.offsets;
+    const { inheritedEnd } = this.#parts.offsets;
     const bytes = this.#bytes;
 
     for (const key of this.#byHash.values()) {
-      const isTooLarge = (): boolean => key.bytes > this.#quotaBytes;
+      const { droppedSpan } = key;
+      const isTooLarge = (): boolean => key.bytes > this.#poolBytes / this.size;
       if (isTooLarge()) key.dropWaiting(isTooLarge, (each) => this.#release(key, each));
+      if (!isBlocked(key.head)) this.budget.onDropped(key.droppedSpan - droppedSpan);
 
       // An owner with another ordering may have processed some of the dropped range. Those records
       // are now repeated, so the later ones that it processed must follow them.
-      if (key.hasDropped) key.droppedTo = Math.max(key.droppedTo, Math.min(position, inheritedEnd));
+      if (key.hasDropped)
+        key.droppedTo = Math.max(key.droppedTo, Math.min(key.isolatedAt, inheritedEnd));
     }
     return this.#bytes < bytes;
   }
@@ -130,20 +174,23 @@ export class IsolatedKeys {
     // Mark: the previous owner has processed a record of an isolated key
     if (record.offset < key.readTo) return true;
 
-    if (key.hasDropped || !this.hasRoom(key)) key.drop(delivery);
-    else this.append(key, delivery);
+    const hasTail = key.tail.size > 0;
+    if (!hasTail && !key.hasDropped && this.hasRoom(key)) this.append(key, delivery);
+    else if (!hasTail && this.#mayDrop(key, delivery)) this.#drop(key, delivery);
+    else this.#addToTail(key, delivery);
     return true;
   }
 
   /** Returns whether a key uses less than this part of its quota. */
   hasRoom(key: IsolatedKey, quotaRatio = 1): boolean {
-    const quotaBytes = Math.min(this.#quotaBytes, key.bytesMax);
+    const quotaBytes = Math.min(this.#poolBytes / this.size, key.bytesMax);
     return key.bytes < quotaBytes * quotaRatio && this.#bytes < this.shareBytes;
   }
 
   /** Updates and returns whether a key's dropped records should be fetched now. */
   needsRefill(key: IsolatedKey): boolean {
-    key.isRefilling = key.hasDropped && this.hasRoom(key, key.isRefilling ? 1 : REFILL_RATIO);
+    key.isRefilling =
+      key.hasDropped && this.hasRoom(key, REFILL_RATIOS[key.isRefilling ? "end" : "begin"]);
     return key.isRefilling;
   }
 
@@ -177,7 +224,19 @@ export class IsolatedKeys {
     key.head = key.lane.waiting.shift();
     // A member of the same batch is finished or parked next.
     if (key.head?.isInProgress === false) this.#parts.onReady(key.head);
-    else if (key.isCaughtUp) this.retireCaughtUp(this.#parts.offsets.position);
+
+    this.takeFromTail(key);
+    if (key.isCaughtUp) this.retireCaughtUp(this.#parts.offsets.position);
+  }
+
+  /** Continues a key with its tail, once it has read its dropped records. */
+  takeFromTail(key: IsolatedKey): void {
+    while (key.tail.size > 0 && !key.hasDropped && (key.head === undefined || this.hasRoom(key))) {
+      // Mark: an isolated key continues with its tail
+      const delivery = key.tail.shift()!;
+      this.#parts.memory.release(delivery);
+      this.append(key, delivery);
+    }
   }
 
   /** Forgets the keys that have caught up with `position`. Returns whether there were any. */
@@ -195,10 +254,43 @@ export class IsolatedKeys {
     return caughtUp.length > 0;
   }
 
-  get #quotaBytes(): number {
+  /** The memory that the keys divide into their quotas. */
+  get #poolBytes(): number {
     const unusedBytes =
       this.shareBytes * MEMORY_RATIO.max - (this.#parts.memory.bytes - this.#bytes);
-    return Math.max(this.shareBytes * MEMORY_RATIO.min, unusedBytes) / this.size;
+    return Math.max(this.shareBytes * MEMORY_RATIO.min, unusedBytes);
+  }
+
+  /** Such a key exceeds the budget only if its records are tiny, and so cheap to fetch. */
+  #isUnbudgeted(keyCount: number): boolean {
+    return keyCount === 1 && this.batchBytes <= this.shareBytes;
+  }
+
+  #mayDrop(key: IsolatedKey, delivery: Delivery): boolean {
+    if (isBlocked(key.head) || this.#isUnbudgeted(this.size)) return true;
+    return key.spanTo(delivery) <= this.budget.remainingAt(delivery.nextOffset);
+  }
+
+  #drop(key: IsolatedKey, delivery: Delivery): void {
+    const { droppedSpan } = key;
+    key.drop(delivery);
+    if (!isBlocked(key.head)) this.budget.onDropped(key.droppedSpan - droppedSpan);
+  }
+
+  #addToTail(key: IsolatedKey, delivery: Delivery): void {
+    delivery.lane = key.lane;
+    dropCopiesOf(delivery.record);
+    this.#parts.memory.holdAlone(delivery);
+    key.tail.push(delivery);
+    this.takeFromTail(key);
+  }
+
+  #dropTail(key: IsolatedKey): void {
+    // Mark: an isolated key drops its tail
+    for (let each = key.tail.shift(); each !== undefined; each = key.tail.shift()) {
+      this.#parts.memory.release(each);
+      this.#drop(key, each);
+    }
   }
 
   #positions(): KeyPosition[] {
@@ -237,4 +329,9 @@ export class IsolatedKeys {
     key.bytes -= bytes;
     this.#bytes -= bytes;
   }
+}
+
+/** Without `orderingKey`, the name of a lane is its Kafka key. */
+function hashOfLane({ name }: Lane): number {
+  return keyHashOf(Buffer.from(name, "latin1"));
 }

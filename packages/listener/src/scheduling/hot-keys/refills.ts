@@ -49,18 +49,24 @@ export class Refills {
     const { offset, chunk } = refetched;
     // A chunk that starts later means that all earlier records were deleted.
     const from = chunk.nextOffset > offset ? 0 : offset;
-    const end = chunk.scan().offset;
+    const { offset: end, epochs, wholeBytes } = chunk.scan();
+    // A response begins with a whole record batch, and may end with part of one.
+    const fetchedSpan = ((end - (epochs[0]?.from ?? end)) * chunk.sizeBytes) / (wholeBytes || 1);
     const covered = this.#keys.all.filter(
       ({ hasDropped, readTo }) => hasDropped && from <= readTo && readTo < end,
     );
     const requester = covered.find(({ readTo }) => readTo === offset);
+    const droppedSpan = droppedSpanOf(covered);
     const open = new Set(covered);
     if (!this.#queueRecords(refetched, open)) return false;
 
     for (const key of open) key.readTo = Math.min(end, key.droppedTo);
     this.#sweptTo = end;
+    this.#keys.budget.onRefill({ fetchedSpan, refilledSpan: droppedSpan - droppedSpanOf(covered) });
     if (requester?.hasDropped)
       this.#adaptFetch(requester, (requester.readTo - offset) / (end - offset));
+
+    for (const key of covered) this.#keys.takeFromTail(key);
     return true;
   }
 
@@ -97,4 +103,8 @@ export class Refills {
     const bytes = Math.ceil(this.#fetchBytesOf(key) * (usedRatio >= 1 ? 2 : usedRatio));
     this.#fetchBytes.set(key, Math.min(Math.max(bytes, FETCH_BYTES.min), FETCH_BYTES.max));
   }
+}
+
+function droppedSpanOf(keys: readonly IsolatedKey[]): number {
+  return keys.reduce((sum, { droppedSpan }) => sum + droppedSpan, 0);
 }

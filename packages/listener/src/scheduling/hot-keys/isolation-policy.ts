@@ -1,0 +1,90 @@
+import type { Completions } from "../../delivery/completions.ts";
+import type { Delivery } from "../../delivery/delivery.ts";
+import { ISOLATED_KEYS } from "../../ordering-key.ts";
+import type { PartitionWorker } from "../partition-worker.ts";
+import type { IsolatedKeys } from "./isolated-keys.ts";
+import {
+  hasFailed,
+  isBlocked,
+  isOutage,
+  keyQueuesOf,
+  sizeOf,
+  type KeyQueue,
+} from "./key-queues.ts";
+
+/** A key with fewer waiting records is not worth reading the log again. */
+const SIZE_MIN = 4;
+/** A long queue has this part of the partition's waiting records. */
+const LONG_RATIO = 1 / 32;
+/** Among equally busy keys, only a much slower one has this part of the waiting records. */
+const SLOW_KEY_RATIO = 0.9;
+
+/** Chooses the keys whose waiting records a stalled partition leaves in the log. */
+export class IsolationPolicy {
+  /** The limit for advancing keys. Only the offset metadata limits the blocked ones. */
+  readonly #advancingMax: number;
+  readonly #completions: Completions;
+  /** The retry that each failed record was waiting for while no later call had succeeded. */
+  readonly #retriesInOutage = new WeakMap<Delivery, number>();
+
+  constructor(advancingMax: number, completions: Completions) {
+    this.#advancingMax = advancingMax;
+    this.#completions = completions;
+  }
+
+  choose(worker: PartitionWorker): KeyQueue[] {
+    if (this.#advancingMax === 0) return [];
+
+    const keys = worker.openIsolatedKeys();
+    const queues = keyQueuesOf(worker);
+    const waitingCount = sizeOf(queues);
+    const inOutage = queues.filter(({ head }) => this.#mayBeInOutage(head));
+    if (inOutage.length > 1 && isOutage(inOutage, queues)) return [];
+
+    const eligible = keys.eligible(queues.filter(({ size }) => size >= SIZE_MIN));
+    const long = eligible.filter(({ size }) => size >= waitingCount * LONG_RATIO);
+
+    for (const candidates of [eligible, long]) {
+      const blocked = candidates.filter(({ head }) => isBlocked(head));
+      const fits = keys.size + blocked.filter(({ key }) => !key).length <= ISOLATED_KEYS.max;
+      if (fits && sizeOf(blocked) * 2 > waitingCount) return blocked;
+    }
+
+    const hasSlowKey = long.some(({ size }) => size >= waitingCount * SLOW_KEY_RATIO);
+    if (!hasSlowKey && worker.lanes.areEquallyBusy) return [];
+
+    const advancing = long.filter(({ head }) => !isBlocked(head));
+    return this.#withinLimits(keys, advancing);
+  }
+
+  /** Whether a record has failed, and has not failed again since a later call succeeded. */
+  #mayBeInOutage(head: Delivery): boolean {
+    if (!hasFailed(head)) return false;
+
+    const { retryAtMs = -1 } = head;
+    if (!this.#completions.hasOvertaken(head)) this.#retriesInOutage.set(head, retryAtMs);
+    return this.#retriesInOutage.get(head) === retryAtMs;
+  }
+
+  /** Returns the queues that free the most memory for each offset that is fetched again. */
+  #withinLimits(keys: IsolatedKeys, queues: KeyQueue[]): KeyQueue[] {
+    const advancingCount = keys.all.filter(({ head }) => !isBlocked(head)).length;
+    if (advancingCount === 0 && queues.length > 0)
+      keys.budget.restartAt(Math.min(...queues.map(({ head }) => head.record.offset)));
+
+    const countMax = Math.min(ISOLATED_KEYS.max, keys.size + this.#advancingMax - advancingCount);
+    const chosen: KeyQueue[] = [];
+    let [span, count] = [0, keys.size];
+
+    for (const each of queues.sort((a, b) => b.size / b.span - a.size / a.span)) {
+      const isNew = each.key === undefined;
+      if (isNew && count >= countMax) continue;
+
+      span += each.span;
+      count += Number(isNew);
+      if (span > keys.remainingSpanFor(each, count)) break;
+      chosen.push(each);
+    }
+    return chosen;
+  }
+}
