@@ -1,10 +1,10 @@
 import { randomUUID } from "node:crypto";
 import { Kafka } from "@naru/client";
 import { SeededRandom } from "@naru/harness/seeded-random";
-import type { Benchmark } from "../benchmark.ts";
+import { type Benchmark, selectedParts } from "../benchmark.ts";
 import { naruOnDisk, availableBrokers, startAll } from "../brokers/available-brokers.ts";
 import { ConsumerProcess } from "../load/parallel/consumer-process.ts";
-import { buildConsumers, type ConsumerCommand } from "../load/parallel/consumers.ts";
+import { buildConsumers, type ConsumerCommand, libraries } from "../load/parallel/consumers.ts";
 import { Ledger } from "../load/parallel/ledger.ts";
 import { HANDLER_MS, VALUE_BYTES } from "../load/parallel/parallel-load.ts";
 import { type Scenario, scenarios } from "../load/parallel/scenarios.ts";
@@ -19,20 +19,21 @@ interface Testbed {
   readonly rounds: number;
 }
 
+const scenarioNames = Object.keys(scenarios) as (keyof typeof scenarios)[];
+
 /** Measures key-ordered processing with a handler that waits, as for a database. */
 export const parallelBenchmark: Benchmark = {
   name: "parallel",
   about: `Key order with a ${HANDLER_MS} ms handler, beside KafkaJS's eachBatch and Parallel Consumer`,
-  parts: Object.keys(scenarios),
+  parts: [...scenarioNames, ...libraries],
   async run(report, { rounds, only }) {
-    const consumers = await buildConsumers(report);
+    const consumers = await buildConsumers(report, selectedParts(libraries, only));
     const settings = { "group.initial.rebalance.delay.ms": "0" };
     const { broker } = (await startAll(await availableBrokers(report, [naruOnDisk]), settings))[0]!;
     const testbed = { bootstrap: broker.bootstrap, brokerPid: broker.pid, consumers, rounds };
 
-    for (const [part, scenario] of Object.entries(scenarios)) {
-      if (only.length > 0 && !only.includes(part)) continue;
-      const { metrics, spreads } = await measureScenario(scenario, testbed);
+    for (const part of selectedParts(scenarioNames, only)) {
+      const { metrics, spreads } = await measureScenario(scenarios[part], testbed);
 
       const rows = [[part, ...metrics]];
       for (const name of consumers.keys()) {

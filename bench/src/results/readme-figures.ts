@@ -24,7 +24,6 @@ const TABLES: readonly Table[] = [
     title: "100 concurrent handlers",
     columns: [
       ["Naru", NARU],
-      ["Naru, opt-in `isolateHotKeys`", "Naru with `isolateHotKeys`"],
       ["KafkaJS `eachBatch` by key", EACH_BATCH],
       ["The same, tuned", "KafkaJS `eachBatch`, tuned"],
       ["Parallel Consumer (Java), tuned", "Parallel Consumer, tuned"],

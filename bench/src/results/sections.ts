@@ -53,8 +53,7 @@ export const parallel: Section = {
     `Each consumer keeps the records of a key in order, with ${CONCURRENCY} concurrent handlers that wait ${HANDLER_MS} ms. ` +
       `The limit is therefore ${RATE_LIMIT.toLocaleString("en")} records/s. Records have 1 KiB and 100,000 possible keys. ` +
       "A run fails if the records of a key overlap, or are reordered, repeated or skipped.\n",
-    '- **Naru** is a listener with `ordering: "key"` and its defaults. ' +
-      "Its other columns raise `maxBufferedBytes`, or set `isolateHotKeys: true`.",
+    '- **Naru** is a listener with `ordering: "key"` and its defaults.',
     "- **KafkaJS** runs [`eachBatch`, grouped by key](src/load/parallel/run.ts), on all partitions concurrently. " +
       "Tuned, it fetches 16 MiB at a time.",
     "- **Parallel Consumer** is Confluent's Java library, with key order and a heap of 256 MB. " +
@@ -64,8 +63,8 @@ export const parallel: Section = {
       "The most frequent Zipf key has 6% of the records, so an endless backlog would slow every consumer to that key's pace.\n",
     "The hot key has 20% of one partition's records. In the failing rows, 2% of one partition's records always fail. " +
       `Both loads run until the rate has been below ${STALL.rate} records/s for ${STALL.durationMs / 1_000} s. ` +
-      "Naru has then reached [its memory bound or its metadata bound](../docs/concepts/offset-commits.md#slow-records-and-backpressure). " +
-      "With `isolateHotKeys`, the hot key's run ends only when the other keys have no records left.\n",
+      "Naru isolates the hot key, so that run ends only when the other keys have no records left. " +
+      "With failing records, Naru reaches [its metadata bound](../docs/concepts/offset-commits.md#slow-records-and-backpressure).\n",
     "The bytes fetched are all that the broker wrote during a run, so they include the records that still wait in a buffer. " +
       "They exclude what an isolated key would fetch after the run.\n",
     `The import is ${IMPORT.count.toLocaleString("en")} records of one key, ` +
@@ -77,8 +76,6 @@ export const parallel: Section = {
   ].join("\n"),
   columns: [
     column("Naru's listener", "naru"),
-    variant("Naru with 64 MiB", "naru, 64 MiB"),
-    variant("Naru with `isolateHotKeys`", "naru, isolateHotKeys"),
     column("KafkaJS `eachBatch`", "kafkajs"),
     column("KafkaJS `eachBatch`, tuned", "kafkajs, tuned"),
     column("Parallel Consumer", "parallel consumer"),

@@ -21,8 +21,14 @@ export const parallelConsumerVersion = `Parallel Consumer ${version}`;
 /** Returns the command line of a consumer process. */
 export type ConsumerCommand = (settings: ConsumerSettings) => [command: string, ...args: string[]];
 
+export const libraries = ["naru", "kafkajs", "parallel-consumer"] as const;
+type Library = (typeof libraries)[number];
+
 /** Builds the consumers that can run on this machine, and returns them by name. */
-export async function buildConsumers(report: Report): Promise<Map<string, ConsumerCommand>> {
+export async function buildConsumers(
+  report: Report,
+  selected: readonly Library[],
+): Promise<Map<string, ConsumerCommand>> {
   const program = await bundleProgram("parallel");
   const node =
     (client: string, ...tuning: number[]): ConsumerCommand =>
@@ -34,20 +40,20 @@ export async function buildConsumers(report: Report): Promise<Map<string, Consum
       ...tuning.map(String),
     ];
 
-  return new Map([
-    ["naru", node("naru")],
-    [CONTROL, node("naru")],
-    ["naru, 64 MiB", node("naru", 64 * 2 ** 20)],
-    ["naru, isolateHotKeys", node("naru-isolating")],
-    ["kafkajs", node("kafkajs")],
-    ["kafkajs, tuned", node("kafkajs", LISTENER_DEFAULTS.maxBufferedBytes)],
-    ...(await buildParallelConsumers(report)),
-  ]);
+  const consumers: [string, ConsumerCommand][] = [];
+  if (selected.includes("naru")) consumers.push(["naru", node("naru")], [CONTROL, node("naru")]);
+  if (selected.includes("kafkajs")) {
+    const tuned = node("kafkajs", LISTENER_DEFAULTS.maxBufferedBytes);
+    consumers.push(["kafkajs", node("kafkajs")], ["kafkajs, tuned", tuned]);
+  }
+  if (selected.includes("parallel-consumer"))
+    consumers.push(...(await buildParallelConsumers(report)));
+  return new Map(consumers);
 }
 
 async function buildParallelConsumers(report: Report): Promise<[string, ConsumerCommand][]> {
-  const libraries = path.join(cacheDirectory, "parallel-consumer", "libs");
-  const reason = await downloadJars({ name: parallelConsumerVersion, pom, libraries });
+  const jars = path.join(cacheDirectory, "parallel-consumer", "libs");
+  const reason = await downloadJars({ name: parallelConsumerVersion, pom, libraries: jars });
   if (reason !== undefined) {
     report.warn(`${parallelConsumerVersion} is unavailable: ${reason}.`);
     return [];
@@ -55,7 +61,7 @@ async function buildParallelConsumers(report: Report): Promise<[string, Consumer
 
   // Running the source file would add the compiler's memory to each trial.
   const classes = newDirectory("parallel-consumer");
-  const classpath = `${libraries}/*:${classes}`;
+  const classpath = `${jars}/*:${classes}`;
   const source = path.join(import.meta.dirname, "ParallelConsumer.java");
   await output("javac", ["-cp", classpath, "-d", classes, source]);
 

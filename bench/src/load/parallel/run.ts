@@ -1,4 +1,4 @@
-// Consumes until it is killed: run.js CLIENT SETTINGS [BUFFER_BYTES].
+// Consumes until it is killed: run.js CLIENT SETTINGS [KAFKAJS_BUFFER_BYTES].
 // A value is "INDEX HANDLER_MS" and padding.
 // Like ParallelConsumer.java, it prints "started INDEX" and "finished INDEX" for the Ledger.
 import { writeSync } from "node:fs";
@@ -33,10 +33,7 @@ async function listen(): Promise<void> {
 
   const logger = { debug() {}, info() {}, warn() {}, error() {} };
   const listeners = new KafkaListeners(new Kafka({ bootstrapServers: bootstrap, logger }));
-  const consumer = { autoOffsetReset: "earliest" } as const;
-  const options = { groupId, consumer, ordering: "key", concurrency: CONCURRENCY } as const;
-  const tuning = { maxBufferedBytes: bufferBytes, isolateHotKeys: client === "naru-isolating" };
-  listeners.listen(topic, { ...options, ...tuning }, handle);
+  listeners.listen(topic, { groupId, ordering: "key", concurrency: CONCURRENCY }, handle);
   await listeners.start();
 }
 
