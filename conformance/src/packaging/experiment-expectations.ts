@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 /** How to compare a command's output with the page. Without one, the output must be identical. */
 export interface Expectation {
   readonly exitCode?: number;
-  /** Matches the logged warnings that the page leaves out. */
+  /** Matches the logged warnings and errors that the page leaves out. */
   readonly warning?: RegExp;
   /** Removes the parts of an output that vary from run to run. */
   readonly shapeOf?: (output: string) => string;
@@ -15,7 +15,7 @@ export interface Expectation {
 export const expectations: Readonly<Record<string, Expectation>> = {
   "topic describe orders": { shapeOf: withoutTopicId },
   "topic alter orders --partitions 2": { exitCode: 1 },
-  "--exit-at-end": { shapeOf: withBobLast },
+  "consume orders --from-beginning --exit-at-end": { shapeOf: withBobLast },
   "node retry.mts": {
     warning: /WARN listener: .* will be retried/,
     shapeOf: sortedLines,
@@ -24,7 +24,7 @@ export const expectations: Readonly<Record<string, Expectation>> = {
       assertOrder(output, ["ann 1: attempt 1", "ann 1: attempt 2", "ann 1: attempt 3"]);
     },
   },
-  "node hold.mts": { shapeOf: withBobLast },
+  "node hold.mts": { warning: /ERROR listener: .*not paid in time/ },
   // The first record of either partition.
   "--max-messages 1": { shapeOf: (output) => output.replace(/^[12]\n$/, "first") },
   "naru lag": {

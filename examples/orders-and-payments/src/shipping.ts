@@ -28,6 +28,7 @@ export async function startShipping(options: ShippingOptions): Promise<Kafka> {
       transactional: true,
       handlerTimeoutMs: 1_000,
       concurrency: 3,
+      // An unpaid order waits outside its partition, and is dead-lettered after the last attempt.
       retryableTopic: { attempts: 5, backoff: { delay: 200, multiplier: 2 } },
       consumer: {
         sessionTimeoutMs,
@@ -42,6 +43,7 @@ export async function startShipping(options: ShippingOptions): Promise<Kafka> {
     },
   );
 
+  // Resolves when the existing payments have been read, so that no paid order counts as unpaid.
   await bank.start();
   await listeners.start();
   return kafka;

@@ -17,7 +17,10 @@ export interface HoldOptions {
 
 /**
  * Throw from a handler when a record cannot be processed yet. It counts as a failed attempt but is
- * not logged as an error: `throw new Hold("not paid yet")`.
+ * not logged as an error: `throw new Hold("rate limit")`.
+ *
+ * Attempts are unlimited by default, and held records can stall their partition with any ordering.
+ * If a record may never be ready, throw a `Reject` after a deadline.
  */
 export class Hold extends Error {
   readonly [HOLD] = true;
