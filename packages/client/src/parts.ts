@@ -49,6 +49,7 @@ export type {
 } from "./consumer/group/group-member.ts";
 export { commitInterrupted, type InterruptedMember } from "./consumer/group/interrupted-member.ts";
 export type { Lease } from "./consumer/group/lease.ts";
+export * from "./consumer/group/listener-marks.ts";
 export { memberFor } from "./consumer/group/create-member.ts";
 export * from "./consumer/isolated-keys-metadata.ts";
 export { EARLIEST, LATEST, offsetsFor } from "./consumer/list-offsets.ts";

@@ -78,7 +78,7 @@ export interface ConsumerSettings extends Omit<
   /** The id of an interrupted member, whose session the first join continues. */
   readonly previousMemberId?: string | undefined;
   readonly flowControl?: FlowControl | undefined;
-  /** The logger of the listener that owns the consumer. */
+  /** The logger of the listener that owns the consumer. It also marks the group member. */
   readonly listenerLogger?: Logger | undefined;
 }
 

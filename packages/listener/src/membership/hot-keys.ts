@@ -7,6 +7,7 @@ import { Refills } from "../scheduling/hot-keys/refills.ts";
 import type { PartitionWorker } from "../scheduling/partition-worker.ts";
 import type { WorkQueue } from "../scheduling/work-queue.ts";
 import type { OffsetCommits } from "./offset-commits.ts";
+import type { OtherClients } from "./other-clients.ts";
 
 /** A partition that receives records within this time is not stalled. */
 const CHECK_MS = 100;
@@ -29,6 +30,7 @@ export interface HotKeysOptions {
   readonly workers: Workers;
   readonly queue: WorkQueue;
   readonly completions: Completions;
+  readonly otherClients: OtherClients;
   /** The advancing keys per partition. With 0, only the keys of a previous owner are continued. */
   readonly isolatedKeysMax: number;
 }
@@ -104,22 +106,29 @@ export class HotKeys {
     // Only the consumer's position passes transaction markers and deleted records.
     const position = worker.offsets.size === 0 ? assigned.position : worker.offsets.position;
     const hasRetired = keys.retireCaughtUp(position);
-    const hasFreed = isStalled && this.#relieve(worker, watched);
+    const hasIsolated = isStalled && this.#isolate(worker, watched);
+    const hasTrimmed = isStalled && keys.trim();
 
     if (watched.fetchAtMs <= clock.monotonicMs()) watched.fetchAtMs = 0;
-    if (hasRetired || hasFreed) this.#resume(worker);
+    if (hasRetired || hasIsolated || hasTrimmed) this.#resume(worker);
     else if (watched.fetchAtMs === 0) void this.#refill(worker, watched);
   }
 
-  /** Isolates more keys, and drops records. Returns whether it did either. */
-  #relieve(worker: PartitionWorker, watched: Watched): boolean {
-    const keys = worker.isolatedKeys!;
-    const nowMs = this.#options.clock.monotonicMs();
-    if (nowMs < watched.searchAtMs) return keys.trim();
+  /** Returns whether it isolated more keys, or dropped the tails of some. */
+  #isolate(worker: PartitionWorker, watched: Watched): boolean {
+    const { clock, otherClients } = this.#options;
+    const nowMs = clock.monotonicMs();
+    if (nowMs < watched.searchAtMs) return false;
 
-    const hasIsolated = keys.isolate(this.#policy.choose(worker));
+    const retry = (): void => {
+      watched.searchAtMs = 0;
+      if (!worker.isClosed && this.#watched.get(worker) === watched) this.#check(worker, watched);
+    };
+    const queues = this.#policy.choose(worker);
+    const hasIsolated =
+      queues.length > 0 && otherClients.areAbsent(retry) && worker.isolatedKeys!.isolate(queues);
     if (!hasIsolated) watched.searchAtMs = nowMs + SEARCH_PAUSE_MS;
-    return keys.trim() || hasIsolated;
+    return hasIsolated;
   }
 
   #isStalled(worker: PartitionWorker, watched: Watched): boolean {

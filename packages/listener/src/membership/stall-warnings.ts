@@ -11,6 +11,7 @@ import {
 import type { PartitionWorker } from "../scheduling/partition-worker.ts";
 import type { WorkQueue } from "../scheduling/work-queue.ts";
 import type { ContainerOptions } from "./container-options.ts";
+import type { OtherClients } from "./other-clients.ts";
 import { nameOf, type PartitionWorkers } from "./partition-workers.ts";
 
 const CHECK_MS = 5_000;
@@ -24,6 +25,7 @@ const BOUND_TEXTS = {
 
 export interface StallWarningsOptions extends ContainerOptions {
   readonly completions: Completions;
+  readonly otherClients: OtherClients;
   readonly workers: PartitionWorkers;
   readonly queue: WorkQueue;
 }
@@ -100,9 +102,10 @@ export class StallWarnings {
   }
 
   #warn(worker: PartitionWorker, bound: LimitedPartition["bound"], queues: KeyQueue[]): void {
-    const { logger, queue, concurrency } = this.#options;
+    const { logger, queue, concurrency, otherClients } = this.#options;
     const { head, size } = queues.reduce((one, other) => (other.size > one.size ? other : one));
     const failedCount = queues.filter((each) => hasFailed(each.head)).length;
+    const note = otherClients.isPresent ? " Another client in the group prevents isolation." : "";
 
     advise(
       { logger: { warn: (text) => logger.summarized("warn", "stall", text) } },
@@ -111,7 +114,7 @@ export class StallWarnings {
         `${BOUND_TEXTS[bound]}. ${queue.idleSlotCount} of ${concurrency} slots are idle, and ` +
         `calls have succeeded. The largest key has ${size} of the first ${sizeOf(queues)} waiting ` +
         `records, from offset ${head.record.offset}. Keys with a failed or held record: ` +
-        `${failedCount} of ${queues.length}.`,
+        `${failedCount} of ${queues.length}.${note}`,
     );
   }
 }

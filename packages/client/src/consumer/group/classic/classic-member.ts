@@ -233,10 +233,12 @@ export class ClassicMember implements GroupMember {
       generationId: lastAssignment.generationId,
       rackId: settings.clientRack === "" ? null : settings.clientRack,
     };
+    const isListener = settings.listenerLogger !== undefined;
     const protocols = settings.assignors.map((assignor) => {
       if ("assignBytes" in assignor) return assignor.protocol();
       const userData = assignor.userData?.(lastAssignment) ?? null;
-      return { name: assignor.name, metadata: subscriptionBytes({ ...subscription, userData }) };
+      const metadata = subscriptionBytes({ ...subscription, userData }, { isListener });
+      return { name: assignor.name, metadata };
     });
 
     const response = await this.#coordinator.requestUnlessLeaving(

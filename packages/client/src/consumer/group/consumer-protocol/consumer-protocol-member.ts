@@ -17,6 +17,7 @@ import type {
   Subscription,
 } from "../group-member.ts";
 import { HeartbeatTimer } from "../heartbeat-timer.ts";
+import { LISTENER_ID_PREFIX } from "../listener-marks.ts";
 import { MemberLoop } from "../member-loop.ts";
 import { watchSlowJoin } from "../slow-join.ts";
 import { TopicWatch } from "../topic-watch.ts";
@@ -63,7 +64,9 @@ export class ConsumerProtocolMember implements GroupMember {
       `consumer: group ${settings.groupId}`,
       clock,
     );
-    this.#memberId = settings.previousMemberId ?? randomUuid(cluster.runtime.random);
+    const prefix = settings.listenerLogger === undefined ? "" : LISTENER_ID_PREFIX;
+    this.#memberId =
+      settings.previousMemberId ?? prefix + randomUuid(cluster.runtime.random).slice(prefix.length);
     this.#mayHoldInstanceId = settings.previousMemberId !== undefined;
 
     this.#state = new ConsumerStateMachine({
