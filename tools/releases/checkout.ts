@@ -10,11 +10,14 @@ export interface Checkout extends Disposable {
   readonly directory: string;
 }
 
-/** Extracts a commit. It uses its own `@naru/*` packages and the installed npm dependencies. */
-export function checkOut(commit: string): Checkout {
+/**
+ * Extracts a commit, or the files that match `pathspecs`. It uses its own `@naru/*` packages and
+ * the installed npm dependencies.
+ */
+export function checkOut(commit: string, pathspecs: readonly string[] = []): Checkout {
   const directory = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), "naru-release-")));
   const archive = path.join(directory, "sources.tar");
-  execFileSync("git", ["archive", "--output", archive, commit], { cwd: root });
+  execFileSync("git", ["archive", "--output", archive, commit, ...pathspecs], { cwd: root });
   execFileSync("tar", ["-xf", archive], { cwd: directory });
   const modules = path.join(directory, "node_modules");
   fs.mkdirSync(path.join(modules, "@naru"), { recursive: true });

@@ -1,5 +1,5 @@
-// Appends each processed record's "KEY VERSION" to a ledger file, until it is killed.
-// Arguments: BOOTSTRAP_SERVERS TOPIC GROUP FILE OPTIONS_JSON HOT_MS. It also runs on release 0.8.0.
+// Appends each processed record's "KEY VERSION" to a ledger file, and prints it.
+// Arguments: BOOTSTRAP_SERVERS TOPIC GROUP FILE OPTIONS_JSON HOT_MS. It also runs on old releases.
 import { appendFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Kafka } from "@naru/client";
@@ -8,7 +8,9 @@ import { KafkaListeners } from "@naru/listener";
 type Arguments = [string, string, string, string, string, string];
 const [bootstrapServers, topic, groupId, file, options, hotMs] = process.argv.slice(2) as Arguments;
 
-const listeners = new KafkaListeners(new Kafka({ bootstrapServers }));
+const { clientId, ...tuning } = JSON.parse(options) as { clientId?: string };
+
+const listeners = new KafkaListeners(new Kafka({ bootstrapServers, clientId }));
 listeners.listen(
   topic,
   {
@@ -23,11 +25,12 @@ listeners.listen(
       isolationLevel: "read_committed",
       groupInstanceId: "only",
     },
-    ...(JSON.parse(options) as object),
+    ...tuning,
   },
   async (message) => {
     await sleep(message.startsWith("hot") ? Number(hotMs) : 5);
     appendFileSync(file, `${message}\n`);
+    console.log(message);
   },
 );
 await listeners.start();

@@ -38,11 +38,11 @@ export class VersionLedger {
       listener.signal("SIGKILL");
       await listener.exited;
     }
-    this.#audit(lines());
+    this.audit(lines());
   }
 
   /** A process may resume a key at an earlier version, but never skips or repeats one. */
-  #audit(lines: readonly string[]): void {
+  audit(lines: readonly string[]): void {
     const latest = new Map<string, number>();
 
     for (const line of lines) {
