@@ -63,8 +63,8 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "To copy the records, add `--input-format json`.",
   ],
   NARU_KEYS_BLOCK_PARTITION: [
-    "A few keys have [stalled a partition](listeners.md#stalled-partitions) for a minute, while slots are idle.",
-    "Set [`isolateHotKeys`](../guides/parallel-processing.md#isolating-hot-keys), or apply the remedy that the message names.",
+    "Later records of [a partition](listeners.md#stalled-partitions) have waited at a bound for a minute, while slots are idle.",
+    "Fix or reject the failing records, or make the largest key faster. See [hot and failing keys](../guides/parallel-processing.md#hot-and-failing-keys).",
   ],
   NARU_KEYS_IGNORED: [
     "A record has a key, but the configured partitioner ignores keys.",

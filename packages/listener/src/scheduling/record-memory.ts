@@ -9,6 +9,8 @@ import {
 export const DELIVERY_BYTES = 400;
 /** The approximate memory that a record's own buffer adds to that. */
 export const OWN_BUFFER_BYTES = 400;
+/** The usual size of the lengths and deltas of a record. */
+const FRAMING_BYTES = 10;
 
 export const NO_BATCH: Delivery["batch"] = { records: [] };
 
@@ -97,7 +99,12 @@ export function dropCopiesOf(record: InternalRecord): void {
   record.dropCopies?.();
 }
 
-export function bytesOf(record: InternalRecord): number {
+/** Returns the approximate size of a record in an uncompressed record batch. */
+export function wireBytesOf(record: RawRecord): number {
+  return bytesOf(record) - DELIVERY_BYTES + FRAMING_BYTES;
+}
+
+function bytesOf(record: InternalRecord): number {
   const sizeBytes = record.sizeBytes ?? record.serializedKeySize + record.serializedValueSize;
   return sizeBytes + DELIVERY_BYTES;
 }

@@ -176,7 +176,7 @@ class LoadRun implements Timeline {
 
     while (!isFinished() && this.nowMs() < inputMs + DRAIN_MS_MAX) {
       await this.sleep(SAMPLE_INTERVAL_MS);
-      if (options.isolateHotKeys) this.#sampleIsolation();
+      if (options.ordering === "key") this.#sampleIsolation();
     }
   }
 

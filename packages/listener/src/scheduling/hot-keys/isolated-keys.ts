@@ -4,7 +4,7 @@ import type { Delivery, Lane, RawRecord } from "../../delivery/delivery.ts";
 import type { Lanes } from "../lanes.ts";
 import type { PartitionOffsets } from "../partition-offsets.ts";
 import type { StartPosition } from "../progress.ts";
-import { bytesOf, DELIVERY_BYTES, dropCopiesOf, type RecordMemory } from "../record-memory.ts";
+import { dropCopiesOf, wireBytesOf, type RecordMemory } from "../record-memory.ts";
 import { IsolatedKey } from "./isolated-key.ts";
 import { isBlocked, type KeyQueue } from "./key-queues.ts";
 import { RereadBudget } from "./reread-budget.ts";
@@ -98,7 +98,7 @@ export class IsolatedKeys {
     if (this.#isUnbudgeted(keyCount)) return Infinity;
 
     const { memory, offsets } = this.#parts;
-    const recordsPerBatch = this.batchBytes / (bytesOf(head.record) - DELIVERY_BYTES);
+    const recordsPerBatch = this.batchBytes / wireBytesOf(head.record);
     const refillBytes = (this.#poolBytes / keyCount) * (1 - REFILL_RATIOS.begin);
     const recordsPerRefill = refillBytes / memory.bytesAlone(head);
 
