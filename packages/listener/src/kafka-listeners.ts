@@ -7,6 +7,7 @@ import type { ListenerState } from "./listener-state.ts";
 import { Listener } from "./listener.ts";
 import { checkKafka } from "./settings/check-kafka.ts";
 import { adviseOnDefaultConcurrency } from "./settings/concurrency-advice.ts";
+import type { Ordering } from "./ordering-key.ts";
 import { resolveListenerSettings } from "./settings/read-listener.ts";
 import { springListenerOptions } from "./settings/spring-listener.ts";
 import { traceSends } from "./telemetry/traced-sends.ts";
@@ -45,10 +46,17 @@ export class KafkaListeners implements AsyncDisposable {
    * CPU-bound work, pass the URL of a module, whose default export runs on `concurrency` worker
    * threads. Throws a ConfigError that lists every invalid option.
    */
-  listen<const T extends string | Topic, const Batch extends boolean | BatchOptions = false>(
+  listen<
+    const T extends string | Topic,
+    const Batch extends boolean | BatchOptions = false,
+    const Order extends Ordering = Batch extends true ? "partition" : Ordering,
+  >(
     topics: ListenerTopics<T>,
-    options: Omit<ListenerOptions, "batch"> & { readonly batch?: Batch | undefined },
-    handler: HandlerFor<T, Batch> | URL,
+    options: Omit<ListenerOptions, "batch" | "ordering"> & {
+      readonly batch?: Batch | undefined;
+      readonly ordering?: Order | undefined;
+    },
+    handler: HandlerFor<T, Batch, Order> | URL,
   ): Listener {
     const settings = resolveListenerSettings({
       kafka: this.#kafka,

@@ -1,7 +1,8 @@
 import type { Topic, TopicPartition } from "@naru/client";
 import type { ListenerRecord } from "./listener-record.ts";
+import type { Ordering } from "./ordering-key.ts";
 
-/** The second argument of a handler with `batch: true`. */
+/** The second argument of a handler with `batch: true`, unless `ordering` is "key". */
 export interface ListenerBatch<T extends string | Topic = string> extends TopicPartition {
   /** The record of each message, in the same order. */
   readonly records: readonly ListenerRecord<T>[];
@@ -32,7 +33,15 @@ export interface BatchOptions {
 }
 
 /**
- * The second argument of any batch handler. With `batch: { maxRecords, maxWaitMs }`, its records
- * can be from several partitions of the topic, and each partition's are in offset order.
+ * The second argument of any batch handler. With key order or `batch: { maxRecords, maxWaitMs }`,
+ * its records can be from several partitions of the topic. Each partition's are in offset order.
  */
 export type TopicBatch<T extends string | Topic = string> = Omit<ListenerBatch<T>, "partition">;
+
+/** Returns whether each batch of a batch listener has one partition. */
+export function hasPartitionBatches(options: {
+  readonly ordering: Ordering;
+  readonly topicBatches?: BatchOptions | undefined;
+}): boolean {
+  return options.ordering !== "key" && options.topicBatches === undefined;
+}

@@ -12,24 +12,26 @@ export type Handler<T extends string | Topic = string> = (
   record: ListenerRecord<T>,
 ) => unknown;
 
-/** A handler for `batch: true`. Called with records of one partition, in offset order. */
+/** A handler for `batch: true` without key order. Called with records of one partition. */
 export type BatchHandler<T extends string | Topic = string> = (
   messages: readonly MessageOf<T>[],
   batch: ListenerBatch<T>,
 ) => unknown;
 
-/** A handler for `batch: { maxRecords, maxWaitMs }`. It also works with `batch: true`. */
+/** A handler for any batch. Key order and `batch: { maxRecords, maxWaitMs }` require it. */
 export type TopicBatchHandler<T extends string | Topic = string> = (
   messages: readonly MessageOf<T>[],
   batch: TopicBatch<T>,
 ) => unknown;
 
-/** The handler type for a `batch` option: a batch handler only for `true` or an object. */
-export type HandlerFor<T extends string | Topic, Batch extends boolean | BatchOptions> = [
-  Batch,
-] extends [true]
+/** The handler type for the `batch` and `ordering` options. */
+export type HandlerFor<
+  T extends string | Topic,
+  Batch extends boolean | BatchOptions,
+  Order extends Ordering = "partition",
+> = [Batch, Order] extends [true, "partition" | "none"]
   ? BatchHandler<T>
-  : [Batch] extends [BatchOptions]
+  : [Batch] extends [true | BatchOptions]
     ? TopicBatchHandler<T>
     : Handler<T>;
 
@@ -88,7 +90,7 @@ export interface ListenerOptions {
   readonly lossyJson?: boolean | undefined;
   /**
    * Calls the handler with batches of up to `maxPollRecords` records from one partition. With
-   * `ordering: "key"`, batches of one partition run concurrently, and never share a key.
+   * `ordering: "key"`, a batch fills from all partitions, and running batches never share a key.
    * For batches that wait to fill, see `TopicBatchListenerOptions`.
    */
   readonly batch?: boolean | undefined;

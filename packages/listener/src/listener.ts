@@ -11,6 +11,7 @@ import type { Delivery } from "./delivery/delivery.ts";
 import { Emitter, type ListenerEvents } from "./events.ts";
 import { failurePolicyOf } from "./failure-policy.ts";
 import type { HandlerScope } from "./handler-scope.ts";
+import { hasPartitionBatches } from "./listener-batch.ts";
 import { listenerLogger, type ListenerLogger } from "./listener-logger.ts";
 import type { ListenerLoad, ListenerState, PartitionLag } from "./listener-state.ts";
 import type { ContainerOptions } from "./membership/container-options.ts";
@@ -318,10 +319,13 @@ export class Listener {
   }
 
   #createCall(handler: AnyHandler): Call {
-    const { batch, topicBatches, orderingKey, topics } = this.settings;
+    const { batch, orderingKey, topics } = this.settings;
     const options = { handler, topics: topics.serdes };
     const target = batch
-      ? new BatchCall({ ...options, hasPartition: topicBatches === undefined }, this.#logger)
+      ? new BatchCall(
+          { ...options, hasPartition: hasPartitionBatches(this.settings) },
+          this.#logger,
+        )
       : new HandlerCall(options);
 
     const call: Call = (work) => target.call(work);

@@ -2,7 +2,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { topic, type Kafka } from "@naru/client";
 import { clientOn, withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
-import { KafkaListeners, Reject, type BatchHandler, type ListenerOptions } from "@naru/listener";
+import {
+  KafkaListeners,
+  Reject,
+  type ListenerOptions,
+  type TopicBatchHandler,
+} from "@naru/listener";
 import { silentLogger } from "@naru/runtime";
 
 /** Sends messages such as "a1", whose key is the part before the last digits. */
@@ -11,14 +16,14 @@ async function send(kafka: Kafka, messages: readonly string[]): Promise<void> {
   await kafka.producer().send(records);
 }
 
-function listen(kafka: Kafka, options: ListenerOptions, handler: BatchHandler) {
+function listen(kafka: Kafka, options: ListenerOptions, handler: TopicBatchHandler) {
   const consumer = { autoOffsetReset: "earliest", ...options.consumer } as const;
   const all = { groupId: "g", ordering: "key", ...options, consumer, batch: true } as const;
   return new KafkaListeners(kafka).listen("t", all, handler);
 }
 
 /** Returns the calls for a1 b1 a2 a3 b2, with each message's attempt after the first. */
-async function callsOf(options: ListenerOptions, handler: BatchHandler): Promise<string[]> {
+async function callsOf(options: ListenerOptions, handler: TopicBatchHandler): Promise<string[]> {
   const calls: string[] = [];
   await withSimulatedBroker(1, async (sim, kafka) => {
     await send(kafka, ["a1", "b1", "a2", "a3", "b2"]);
@@ -32,7 +37,7 @@ async function callsOf(options: ListenerOptions, handler: BatchHandler): Promise
   return calls;
 }
 
-const failA1Once: BatchHandler = (messages, batch) => {
+const failA1Once: TopicBatchHandler = (messages, batch) => {
   if (messages[0] === "a1" && batch.records[0]!.attempt === 1) batch.fail(0, new Error("deadlock"));
 };
 

@@ -1,14 +1,19 @@
-// Goal: `batch: { maxRecords, maxWaitMs }` fills batches from all partitions of a topic.
+// Goal: `batch: { maxRecords, maxWaitMs }`, and `batch: true` with key order, fill batches from all
+// partitions of a topic.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Kafka } from "@naru/client";
-import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
+import { inspect } from "node:util";
+import { Kafka } from "@naru/client";
+import { BROKER, withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { slow } from "@naru/harness/test-size";
 import {
   KafkaListeners,
+  type BatchOptions,
+  type ListenerBatch,
   type TopicBatchListenerOptions,
   type TopicBatchHandler,
 } from "@naru/listener";
+import { LoggedService } from "./logged-service.fixture.ts";
 
 const HOUR_MS = 3_600_000;
 
@@ -46,7 +51,6 @@ test("a batch starts when it is full or its oldest record has waited, and has on
     const calls: string[] = [];
     const callsAfter = (ms: number) => sim.clock.after(ms).then(() => calls.splice(0));
     await listen(kafka, { batch: { maxRecords: 4, maxWaitMs: 1_000 } }, (messages, batch) => {
-      assert.ok(!("partition" in batch));
       calls.push(`${batch.topic}: ${messages.toSorted().join(" ")}`);
     });
 
@@ -239,26 +243,75 @@ test("the guide's size of maxBufferedBytes gives full batches", slow, () =>
   }),
 );
 
-test("a batch that hangs makes each of its partitions stuck", () =>
-  withSimulatedBroker(4, async (sim, kafka) => {
-    const options = { batch: { maxRecords: 100, maxWaitMs: 500 }, stuckAfterMs: 10_000 };
-    const listener = await listen(kafka, options, () => sim.clock.after(HOUR_MS));
-    const reported: string[] = [];
-    listener.on("stuck", ({ record, attempt }) =>
-      reported.push(`${record.partition} at ${record.offset}, attempt ${attempt}`),
-    );
+const kinds: Record<string, { batch: true | BatchOptions; ordering?: "key" }> = {
+  "batches that wait": { batch: { maxRecords: 100, maxWaitMs: 500 } },
+  "key order": { batch: true, ordering: "key" },
+};
 
-    await send(kafka, ["0a1", "0a2", "1a1", "1b1", "3a1"]);
-    await sim.clock.after(9_000);
-    assert.deepEqual(listener.state().stuckPartitions, []);
-
-    await sim.clock.after(3_000);
-    const stuck = listener
-      .state()
-      .stuckPartitions!.map(
-        (each) => `${each.partition} at ${each.offset}, attempt ${each.attempt}`,
+for (const [kind, options] of Object.entries(kinds)) {
+  test(`with ${kind}, a call that hangs makes each of its partitions stuck`, () =>
+    LoggedService.run(async ({ kafka, lines }) => {
+      const { clock } = kafka.runtime;
+      const listener = new KafkaListeners(kafka).listen(
+        "t",
+        { ...options, groupId: "g", stuckAfterMs: 10_000 },
+        () => clock.after(HOUR_MS),
       );
-    const expected = ["0 at 0, attempt 1", "1 at 0, attempt 1", "3 at 0, attempt 1"];
-    assert.deepEqual(stuck.toSorted(), expected);
-    assert.deepEqual(reported.toSorted(), expected);
+      const reported: number[] = [];
+      listener.on("stuck", ({ record }) => reported.push(record.partition));
+      await listener.start();
+      listener.pauseFor(1_000);
+      await send(kafka, ["0a1", "0a2", "1a1", "1b1", "3a1"]);
+
+      await clock.after(9_000);
+      assert.deepEqual(listener.state().stuckPartitions, []);
+
+      await clock.after(3_000);
+      const stuck = listener
+        .state()
+        .stuckPartitions!.map((each) => `t-${each.partition} at offset ${each.offset}`);
+      const logged = lines.map((line) => /(t-.*) is still being processed/.exec(line)?.[1]);
+      const expected = ["t-0 at offset 0", "t-1 at offset 0", "t-3 at offset 0"];
+      assert.deepEqual(stuck.toSorted(), expected);
+      assert.deepEqual(new Set(logged), new Set(expected));
+      assert.deepEqual(
+        reported.toSorted((one, other) => one - other),
+        [0, 1, 3],
+      );
+    }, 4));
+
+  test(`with ${kind}, a batch can be logged, but reading its partition throws`, () =>
+    withSimulatedBroker(1, async (_, kafka) => {
+      const { promise, resolve } = Promise.withResolvers<object>();
+      const listeners = new KafkaListeners(kafka);
+      listeners.listen("t", { ...options, groupId: "g" }, (_messages, batch) => resolve(batch));
+      await send(kafka, ["0a1"]);
+      await listeners.start();
+      const batch = await promise;
+
+      assert.throws(() => (batch as ListenerBatch).partition, /records\[index\]\.partition/);
+      assert.ok(!("partition" in { ...batch }));
+      assert.match(inspect(batch), /topic: 't'/);
+      assert.match(JSON.stringify(batch), /"topic":"t"/);
+    }));
+}
+
+test("with key order, batch: true joins partitions up to the client's maxPollRecords", () =>
+  withSimulatedBroker(3, async (sim, producer) => {
+    await using kafka = new Kafka({
+      bootstrapServers: `${BROKER}:9092`,
+      runtime: sim.node("app"),
+      consumer: { maxPollRecords: 5 },
+    });
+    const sizes: number[] = [];
+    const options = { groupId: "g", batch: true, ordering: "key" } as const;
+    const listener = new KafkaListeners(kafka).listen("t", options, ({ length }) =>
+      sizes.push(length),
+    );
+    await listener.start();
+    listener.pauseFor(1_000);
+    await send(producer, ["0a1", "0b1", "1a1", "1b1", "2a1", "2b1", "2c1"]);
+    await sim.clock.after(2_000);
+
+    assert.deepEqual(sizes, [5, 2]);
   }));

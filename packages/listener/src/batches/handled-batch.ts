@@ -13,8 +13,6 @@ interface Contents {
 /** The batch passed to one handler call. */
 export class HandledBatch implements TopicBatch {
   readonly topic: string;
-  /** Absent if the batch can span partitions. */
-  declare readonly partition?: number;
   readonly records: TopicBatch["records"];
   /** The errors passed to `fail`, by message index. */
   readonly failures = new Map<number, unknown>();
@@ -37,7 +35,8 @@ export class HandledBatch implements TopicBatch {
   constructor(work: Work, { records, messages, members }: Contents, hasPartition: boolean) {
     const { topic, partition } = work.origin ?? work.record;
     this.topic = topic;
-    if (hasPartition) this.partition = partition;
+    if (hasPartition)
+      Object.defineProperty(this, "partition", { value: partition, enumerable: true });
     this.records = [...records] as unknown as TopicBatch["records"];
     this.#signalOwner = records[0] ?? work;
     this.#recordCount = records.length;
@@ -47,6 +46,14 @@ export class HandledBatch implements TopicBatch {
       { exposed: messages, original: [...messages] },
       { exposed: this.records, original: records },
     ];
+  }
+
+  /** Not an own property, so a batch can be logged or spread. A polled batch overrides it. */
+  get partition(): number {
+    throw new TypeError(
+      'batch.partition: with ordering: "key" or batch: { maxRecords, maxWaitMs }, a batch can ' +
+        "have records of several partitions. Read batch.records[index].partition instead.",
+    );
   }
 
   get signal(): AbortSignal {

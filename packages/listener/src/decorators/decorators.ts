@@ -2,6 +2,7 @@ import type { Topic } from "@naru/client";
 import type { AnyHandler } from "../attempts/handler-call.ts";
 import type { BatchOptions } from "../listener-batch.ts";
 import type { Handler, HandlerFor } from "../listener-options.ts";
+import type { Ordering } from "../ordering-key.ts";
 import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
 import type { KafkaListenerOptions } from "./kafka-listener-options.ts";
 import { methodDecorator, type ListenerDecorator } from "./method-decorator.ts";
@@ -10,9 +11,13 @@ import { methodDecorator, type ListenerDecorator } from "./method-decorator.ts";
 export function KafkaListener<
   T extends string | Topic = string,
   const Batch extends boolean | BatchOptions = false,
+  const Order extends Ordering = Batch extends true ? "partition" : Ordering,
 >(
-  options: Omit<KafkaListenerOptions<T>, "batch"> & { readonly batch?: Batch | undefined },
-): ListenerDecorator<HandlerFor<T, Batch>> {
+  options: Omit<KafkaListenerOptions<T>, "batch" | "ordering"> & {
+    readonly batch?: Batch | undefined;
+    readonly ordering?: Order | undefined;
+  },
+): ListenerDecorator<HandlerFor<T, Batch, Order>> {
   return methodDecorator({ KafkaListener: options });
 }
 

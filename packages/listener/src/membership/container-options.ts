@@ -23,7 +23,7 @@ export interface ContainerOptions extends Processors {
   readonly isolatedKeysMax?: number | undefined;
   /** Whether the handler receives batches. */
   readonly isBatch: boolean;
-  /** Set if batches wait to fill from all partitions of a topic. */
+  /** The `batch` option if it is an object. */
   readonly topicBatches?: BatchOptions | undefined;
   /** Whether the application may need more records before it completes any, as with a stream. */
   readonly hasOpenRecords?: boolean | undefined;

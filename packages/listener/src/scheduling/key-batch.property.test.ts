@@ -7,8 +7,9 @@ import { decodeOffsetMetadata } from "@naru/client/parts";
 import { bySize } from "@naru/harness/test-size";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { splitByRecord } from "../delivery/delivery.ts";
-import type { Work } from "../delivery/running-batch.ts";
+import { workOf, type Work } from "../delivery/running-batch.ts";
 import { queuedBatchOf, takeFrom } from "./example-deliveries.fixture.ts";
+import { KeyBatch } from "./key-batch.ts";
 import { PartitionWorker } from "./partition-worker.ts";
 
 for (let seed = 0; seed < bySize({ small: 1, medium: 6, large: 120 }); seed += 1) {
@@ -34,7 +35,7 @@ for (let seed = 0; seed < bySize({ small: 1, medium: 6, large: 120 }); seed += 1
     const running: Work[] = [];
     do {
       while (running.length < keyBatches.concurrency && worker.hasReady)
-        running.push(worker.take()!);
+        running.push(workOf(worker, worker.startMembers(new KeyBatch(keyBatches.recordCountMax))));
 
       const [batch] = running.splice(random.integer(running.length), 1);
       for (const member of splitByRecord(batch!)) worker.finish(member);

@@ -6,8 +6,8 @@
 //
 // A member that follows another of its key stays in its lane until that one is processed.
 //
-// A batch that fills from several partitions repeats this selection in each. With partition order,
-// a partition has one lane, and so counts as one key.
+// A batch repeats this selection in each of its partitions. With partition order, a partition has
+// one lane, and so counts as one key.
 import type { Fifo } from "@naru/runtime";
 import type { Delivery, Lane } from "../delivery/delivery.ts";
 import { ReadyDeliveries } from "./ready-deliveries.ts";

@@ -1,11 +1,11 @@
 import type { TopicPartition } from "@naru/client";
 import { assert, Fifo } from "@naru/runtime";
 import type { BatchMemory, Delivery } from "../delivery/delivery.ts";
-import { workOf, type Work } from "../delivery/running-batch.ts";
+import type { Work } from "../delivery/running-batch.ts";
 import type { Ordering, OrderingKey } from "../ordering-key.ts";
 import type { Completions } from "../delivery/completions.ts";
 import { IsolatedKeys } from "./hot-keys/isolated-keys.ts";
-import { KeyBatch, keysPerBatch, startMembers, type KeyBatchLimits } from "./key-batch.ts";
+import { keysPerBatch, startMembers, type KeyBatch, type KeyBatchLimits } from "./key-batch.ts";
 import { Lanes } from "./lanes.ts";
 import { OutageProbes } from "./outage-probes.ts";
 import { PartitionOffsets } from "./partition-offsets.ts";
@@ -27,7 +27,7 @@ export interface WorkerOptions {
   readonly orderingKey?: OrderingKey | undefined;
   /** Set if records start as the members of batches. */
   readonly keyBatches?: KeyBatchLimits | undefined;
-  /** Set if batches span partitions, which then share their probes. */
+  /** Set with `keyBatches`. The partitions of a topic share their probes. */
   readonly probes?: OutageProbes | undefined;
   readonly completions?: Completions | undefined;
 }
@@ -218,13 +218,9 @@ export class PartitionWorker implements TopicPartition {
     this.readAhead();
   }
 
-  /** Returns the next ready delivery or batch, and marks its deliveries as in progress. */
+  /** Marks the next ready work as in progress. A batch's first attempts use `startMembers`. */
   take(): Work<PartitionWorker> | undefined {
-    const ready = this.#nextReady();
-    if (ready === this.#ready && this.keyBatches !== undefined)
-      return workOf(this, this.startMembers(new KeyBatch(this.keyBatches.recordCountMax)));
-
-    const work = ready?.shift();
+    const work = this.#nextReady()?.shift();
     if (work === undefined) return undefined;
 
     // Mark: retries share a batch

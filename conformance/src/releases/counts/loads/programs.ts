@@ -50,15 +50,7 @@ export const loadPrograms: readonly LoadProgram[] = [
 
   program("busy-topic-key-records", 15, { ...KEY_RECORDS, ...SMALL_BUFFER }, BUSY_TOPIC),
   program("busy-topic-batches", 100, { ...BATCHES, ...SMALL_BUFFER }, BUSY_TOPIC),
-  {
-    ...program("busy-topic-key-batches", 100, { ...KEY_BATCHES, ...SMALL_BUFFER }, BUSY_TOPIC),
-    allowances: {
-      requests: {
-        max: 500,
-        reason: "The busy topic catches up. 0.9.0 fetched and committed less, as it fell behind.",
-      },
-    },
-  },
+  program("busy-topic-key-batches", 100, { ...KEY_BATCHES, ...SMALL_BUFFER }, BUSY_TOPIC),
 
   program("many-partitions-records", 10, RECORDS, MANY_PARTITIONS),
   program("many-partitions-key-batches", 50, KEY_BATCHES, MANY_PARTITIONS),

@@ -27,6 +27,10 @@ function fill(kafka: Kafka) {
   return kafka.producer({ batchSize: 8_192 }).send(records);
 }
 
+function backlogCount(records: readonly { readonly partition: number }[]): number {
+  return records.filter(({ partition }) => partition < PARTITIONS).length;
+}
+
 for (const ordering of ["partition", "key"] as const) {
   const options = { ...base, ordering };
 
@@ -60,14 +64,16 @@ for (const ordering of ["partition", "key"] as const) {
         const retry = { backoff: { delay: 10 } };
         const listener = listeners.listen(
           "t",
-          { ...options, retry },
-          async (values, { records }) => {
-            const { partition } = records[0]!;
+          // A hung batch that spans partitions blocks all of them until it times out.
+          { ...options, retry, handlerTimeoutMs: ordering === "key" ? 5_000 : undefined },
+          async (_values, { records, signal }) => {
+            const stuck = records.filter(({ partition }) => partition < stuckCount);
             await sim.clock.after(500);
-            if (partition >= stuckCount) counts[partition]! += values.length;
-            else if (condition === "are paused") listener.pause({ topic: "t", partition });
-            else if (condition === "hang") await Promise.withResolvers().promise;
-            else throw new Error("the shard is down");
+            if (condition === "are paused") for (const each of stuck) listener.pause(each);
+            else if (stuck.length > 0 && condition === "hang")
+              await sim.clock.after(1_000_000, signal);
+            else if (stuck.length > 0) throw new Error("the shard is down");
+            for (const { partition } of records) counts[partition]! += 1;
           },
         );
         await listeners.start();
@@ -79,15 +85,16 @@ for (const ordering of ["partition", "key"] as const) {
   }
 }
 
-test("with key order, live partitions skip the rotation, and do not stop the backlog", slow, () =>
+test("with key order, live partitions go first, and do not stop the backlog", slow, () =>
   withSimulatedBroker(PARTITIONS + 6, async (sim, kafka) => {
     await fill(kafka);
     const waitsMs: number[] = [];
     let count = 0;
     await using listeners = new KafkaListeners(kafka);
-    listeners.listen("t", { ...base, ordering: "key" }, (values, { partition }) => {
-      if (partition < PARTITIONS) count += values.length;
-      else waitsMs.push(sim.clock.monotonicMs() - Number(values[0]));
+    listeners.listen("t", { ...base, ordering: "key" }, (values, { records }) => {
+      count += backlogCount(records);
+      for (const [at, { partition }] of records.entries())
+        if (partition >= PARTITIONS) waitsMs.push(sim.clock.monotonicMs() - Number(values[at]));
       return sim.clock.after(200);
     });
     await listeners.start();
@@ -109,13 +116,14 @@ test("with key order, live partitions skip the rotation, and do not stop the bac
   }),
 );
 
-test("with key order, a live partition skips the rotation with up to a full batch", slow, () =>
+test("with key order, a partition is live with up to a full batch", slow, () =>
   withSimulatedBroker(PARTITIONS + 1, async (sim, kafka) => {
     await fill(kafka);
     const waitsMs: number[] = [];
     await using listeners = new KafkaListeners(kafka);
-    listeners.listen("t", { ...base, ordering: "key" }, (values, { partition }) => {
-      if (partition === PARTITIONS) waitsMs.push(sim.clock.monotonicMs() - Number(values[0]));
+    listeners.listen("t", { ...base, ordering: "key" }, (values, { records }) => {
+      for (const [at, { partition }] of records.entries())
+        if (partition === PARTITIONS) waitsMs.push(sim.clock.monotonicMs() - Number(values[at]));
       return sim.clock.after(400);
     });
     await listeners.start();
@@ -127,7 +135,7 @@ test("with key order, a live partition skips the rotation with up to a full batc
       await Promise.all([producer.send(live), sim.clock.after(1_000)]);
     }
 
-    assert.equal(waitsMs.filter((ms) => ms < 1_000).length, 20, waitsMs.map(Math.round).join());
+    assert.equal(waitsMs.filter((ms) => ms < 1_000).length, 200, waitsMs.map(Math.round).join());
   }),
 );
 
@@ -136,8 +144,8 @@ test("with key order, many busy live partitions do not starve the backlog", slow
     await fill(kafka);
     let count = 0;
     await using listeners = new KafkaListeners(kafka);
-    listeners.listen("t", { ...base, ordering: "key" }, (values, { partition }) => {
-      if (partition < PARTITIONS) count += values.length;
+    listeners.listen("t", { ...base, ordering: "key" }, (_values, { records }) => {
+      count += backlogCount(records);
       return sim.clock.after(200);
     });
     await listeners.start();
@@ -155,12 +163,37 @@ test("with key order, many busy live partitions do not starve the backlog", slow
   }),
 );
 
+test("with key order, a backlog gets every second call beside live records that keep failing", () =>
+  withSimulatedBroker(2, async (sim, kafka) => {
+    const records = Array.from({ length: 410 }, (_, at) => ({
+      topic: "t",
+      partition: at < 400 ? 0 : 1,
+      key: String(at),
+      value: "v",
+    }));
+    await kafka.producer().send(records);
+    let count = 0;
+    await using listeners = new KafkaListeners(kafka);
+    const retry = { backoff: { delay: 1, multiplier: 1 } };
+    const options = { ...base, concurrency: 1, ordering: "key", retry } as const;
+    listeners.listen("t", options, async (_values, batch) => {
+      await sim.clock.after(100);
+      for (const [index, { partition }] of batch.records.entries())
+        if (partition === 0) count += 1;
+        else batch.fail(index, new Error("the shard is down"));
+    });
+    await listeners.start();
+    await sim.clock.after(2_500);
+
+    assert.equal(count, 400);
+  }));
+
 test("with key order, a backlog shrinks beside live partitions that fill every slot", slow, () =>
   withSimulatedBroker(PARTITIONS + 24, async (sim, kafka) => {
     let count = 0;
     await using listeners = new KafkaListeners(kafka);
-    listeners.listen("t", { ...base, ordering: "key" }, (values, { partition }) => {
-      if (partition < PARTITIONS) count += values.length;
+    listeners.listen("t", { ...base, ordering: "key" }, (_values, { records }) => {
+      count += backlogCount(records);
       return sim.clock.after(50);
     });
     await fill(kafka);
@@ -184,8 +217,8 @@ test("with key order, a few live partitions do not make the batches of a backlog
     const sizes: number[] = [];
     await using listeners = new KafkaListeners(kafka);
     const consumer = { ...base.consumer, maxPollRecords: 120 };
-    listeners.listen("t", { ...base, consumer, ordering: "key" }, (values, { partition }) => {
-      if (partition < PARTITIONS) sizes.push(values.length);
+    listeners.listen("t", { ...base, consumer, ordering: "key" }, (_values, { records }) => {
+      if (backlogCount(records) > 0) sizes.push(backlogCount(records));
       return sim.clock.after(50);
     });
     await fill(kafka);
@@ -245,9 +278,10 @@ test("with key order, a few large live records are fetched at once beside backlo
     await using listeners = new KafkaListeners(kafka);
     const consumer = { ...base.consumer, maxPollRecords: 500 };
     const options = { ...base, consumer, ordering: "key", maxBufferedBytes: 2_000_000 } as const;
-    const listener = listeners.listen("t", options, (values, { partition }) => {
-      if (partition < PARTITIONS) listener.pause({ topic: "t", partition });
-      else count += values.length;
+    const listener = listeners.listen("t", options, (_values, { records }) => {
+      for (const each of records)
+        if (each.partition < PARTITIONS) listener.pause(each);
+        else count += 1;
       return sim.clock.after(10);
     });
     await listeners.start();
