@@ -55,7 +55,7 @@ export class Verdicts {
     if (work.members === undefined) return;
 
     for (const [owner, members] of work.parts)
-      // Mark: a running batch that fills loses some of its partitions
+      // Mark: a running batch loses some of its partitions
       if (!members[0]!.isAbandoned) this.#applyToMembers(owner, members, "redeliver");
 
     this.#options.fillSlots();
@@ -93,6 +93,7 @@ export class Verdicts {
     pending: Promise<Verdict>,
   ): Promise<void> {
     const verdict = await pending;
+    // Mark: a member is abandoned while it is forwarded
     if (member.isAbandoned) return;
 
     this.#applyVerdict(worker, member, verdict);

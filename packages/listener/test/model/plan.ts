@@ -105,6 +105,8 @@ export type Plan = {
 } & {
   /** Replaces the input with one that fills the offset metadata. It is too slow for a dimension. */
   readonly hasScatteredBacklog?: true;
+  /** Makes the rejection of forwarded records long and retriable, so that their writes stall. */
+  readonly hasStalledForwarding?: true;
 };
 
 /** The pairs that a listener refuses, or for which it promises nothing. */

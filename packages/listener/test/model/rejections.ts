@@ -5,6 +5,8 @@ import type { ProduceRequest } from "@naru/protocol/messages/produce";
 import type { Plan } from "./plan.ts";
 
 const REJECTION_MS_MAX = 4_000;
+/** Often longer than a revocation or `close` waits. */
+const STALL_MS_MAX = 30_000;
 const INTERVAL_MS_MAX = 10_000;
 /** A few ranges fit, but no isolated key. */
 const SMALL_METADATA_LENGTH = 20;
@@ -20,9 +22,11 @@ export class Rejections {
   readonly periods: Period[] = [];
   readonly config: Readonly<Record<string, number>>;
   readonly #rejected: Plan["rejected"];
+  readonly #isStall: boolean;
   #isRejecting = false;
 
-  constructor({ rejected }: Plan) {
+  constructor({ rejected, hasStalledForwarding }: Plan) {
+    this.#isStall = hasStalledForwarding === true;
     this.#rejected = rejected;
     this.config =
       rejected === "long metadata" ? { "offset.metadata.max.bytes": SMALL_METADATA_LENGTH } : {};
@@ -31,7 +35,7 @@ export class Rejections {
   readonly imitation: Imitation = (request) => {
     const rejected = this.#isRejecting ? this.#rejected : "nothing";
     if (rejected === "forwarded records" && isForwarding(request))
-      return request.fail("TOPIC_AUTHORIZATION_FAILED");
+      return request.fail(this.#isStall ? "NOT_ENOUGH_REPLICAS" : "TOPIC_AUTHORIZATION_FAILED");
     if (rejected === "commits" && isCommitOfMember(request))
       return request.fail("UNKNOWN_SERVER_ERROR");
     return request.handle();
@@ -45,7 +49,7 @@ export class Rejections {
     while (!isDone()) {
       const fromMs = clock.nowMs();
       this.#isRejecting = true;
-      await clock.after(random.integer(REJECTION_MS_MAX));
+      await clock.after(random.integer(this.#isStall ? STALL_MS_MAX : REJECTION_MS_MAX));
       this.#isRejecting = false;
       this.periods.push({ fromMs, toMs: clock.nowMs() });
 

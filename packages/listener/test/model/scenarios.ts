@@ -63,6 +63,19 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
     },
     seeds: [1, 3],
   },
+  "abandoned members": {
+    fixed: {
+      batch: true,
+      ordering: "key",
+      partitionCount: 6,
+      policy: "dead letters",
+      maxPollIntervalMs: 6_500,
+      hasStalledForwarding: true,
+      rejected: "forwarded records",
+      faults: "crashes",
+    },
+    seeds: firstSeeds(2),
+  },
   "interrupted transactions": {
     fixed: {
       transactional: true,

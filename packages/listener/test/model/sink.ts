@@ -133,7 +133,11 @@ export class Sink {
   #finish(call: HandlerCall, input: ListenerRecord | TopicBatch, result: Result): void {
     const { thrown, failed } = result;
     if (call.timeout !== undefined) return this.#finishLate(call, result);
-    if (input.signal.aborted) this.#log.end(call, () => ({ outcome: "not written" }));
+    if (input.signal.aborted) {
+      this.#log.end(call, () => ({ outcome: "not written" }));
+      // The write was cancelled. The listener must ignore this late result.
+      if ("records" in input) input.fail(0, new Reject("cancelled"));
+    }
     if (thrown !== undefined) {
       this.#failCall(call, thrown);
       throw thrown;
