@@ -105,6 +105,8 @@ export type Plan = {
 } & {
   /** Replaces the input with one that fills the offset metadata. It is too slow for a dimension. */
   readonly hasScatteredBacklog?: true;
+  /** Several hot rows recur in runs, and the budget for their rereads often runs out. */
+  readonly hasRecurringRuns?: true;
   /** Makes the rejection of forwarded records long and retriable, so that their writes stall. */
   readonly hasStalledForwarding?: true;
 };

@@ -87,6 +87,18 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
     },
     seeds: [3, 8],
   },
+  "exhausted rereads": {
+    fixed: {
+      hasRecurringRuns: true,
+      ordering: "key",
+      isolateHotKeys: "with collisions",
+      concurrency: 8,
+      partitionCount: 1,
+      hasDowntime: true,
+      rejected: "nothing",
+    },
+    seeds: [2, 11, 29],
+  },
   "any plan": { fixed: {}, seeds: coveringSeeds() },
 };
 

@@ -28,6 +28,7 @@ export function keyOf(row: string | null, { hasOrderingKey }: Plan): string | nu
 }
 
 /** The hot rows need more space in the offset metadata than its budget keeps in reserve. */
+const RUNS = { length: 24, rowCount: 5 };
 const SCATTERED = { recordCount: 33_000, hotRowCount: 12, coldRowCount: 300 };
 const BURST_SIZE_MAX = 20;
 const PAUSE_MS_MAX = 150;
@@ -203,11 +204,13 @@ export class Writer {
   /** One record in ten has no row. Two have the same hot row, or five with `isolateHotKeys`. */
   #nextRow(): string | null {
     const { random } = this.#world;
-    const { isolateHotKeys } = this.#plan;
+    const { isolateHotKeys, hasRecurringRuns } = this.#plan;
     const kind = random.integer(10);
     if (kind === 0) return null;
 
-    const index = kind < (isolateHotKeys ? 6 : 3) ? 0 : 1 + random.integer(this.#rowCount);
+    const run = Math.floor(this.writtenCount / RUNS.length) % RUNS.rowCount;
+    const hotIndex = hasRecurringRuns ? run : 0;
+    const index = kind < (isolateHotKeys ? 6 : 3) ? hotIndex : 1 + random.integer(this.#rowCount);
     const collidingRows = isolateHotKeys === "with collisions" ? COLLIDING_ROWS.flat() : [];
     return collidingRows[index] ?? `row ${index}`;
   }

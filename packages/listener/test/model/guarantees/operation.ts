@@ -37,7 +37,9 @@ export function unexpectedWarnings({ plan, warnings }: History): string[] {
     EXPECTED_WARNINGS,
     REJECTIONS[plan.rejected],
     plan.transactional ? REBALANCE_ABORT : undefined,
-    listenerOptionsOf(plan).maxBufferedBytes === undefined ? undefined : /REFETCHED/,
+    listenerOptionsOf(plan).maxBufferedBytes === undefined
+      ? undefined
+      : /REFETCHED|KEYS_BLOCK_PARTITION/,
   ];
   return warnings.filter((line) => !expected.some((pattern) => pattern?.test(line)));
 }
