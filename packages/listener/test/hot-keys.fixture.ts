@@ -33,6 +33,7 @@ export class HotPartition {
   /** The number of records in each handler call. */
   readonly callSizes: number[] = [];
   fails: (entry: Entry) => boolean = () => false;
+  handlerMs = HANDLER_MS;
   readonly #lastOfRow = new Map<string, Entry>();
 
   private constructor(cluster: Cluster) {
@@ -134,7 +135,7 @@ export class HotPartition {
     }
     if (entries.some(this.fails)) throw new Error("the account is locked");
 
-    await clock.after(HANDLER_MS);
+    await clock.after(this.handlerMs);
     for (const entry of entries) {
       entry.doneCount += 1;
       this.table.set(entry.row, entry);

@@ -137,7 +137,7 @@ test("a batch that fills waits for an isolated key's refill, but not for maxWait
     partition.fails = isHot;
     const batch = { maxRecords: 1_000, maxWaitMs: 60_000 };
     await partition.join({ batch, maxBufferedBytes: 1e6 });
-    await partition.sleep(2_000);
+    await partition.sleep(8_000);
     partition.fails = () => false;
     await partition.sleep(4_000);
 
@@ -148,6 +148,22 @@ test("a batch that fills waits for an isolated key's refill, but not for maxWait
       partition.callSizes.join(),
     );
   }));
+
+for (const [maxPollRecords, isolatedKeys] of [
+  [20, 1],
+  [100, 0],
+]) {
+  test(`isolation does not shrink batches of ${maxPollRecords} records`, () =>
+    HotPartition.run(async (partition) => {
+      partition.handlerMs = 1_000;
+      await partition.send(3_000, () => "hot");
+      const listener = await partition.join({ batch: true, consumer: { maxPollRecords } });
+      await partition.sleep(20_000);
+
+      assert.equal(listener.state().isolatedKeys, isolatedKeys);
+      if (isolatedKeys) assert.deepEqual(new Set(partition.callSizes), new Set([maxPollRecords]));
+    }));
+}
 
 test("a close that times out names the running record, not the committed offset", () =>
   HotPartition.run(async (partition) => {
@@ -297,7 +313,7 @@ for (const mayReset of [true, false]) {
         .admin()
         .alterConsumerGroupOffsets("g", [{ topic: "t", partition: 0, offset: 0 }]);
       const strict = { autoOffsetReset: "none" } as const;
-      await partition.join(mayReset ? {} : { consumer: strict });
+      const listener = await partition.join(mayReset ? {} : { consumer: strict });
       await partition.sleep(5_000);
 
       await partition.kafka
@@ -305,11 +321,12 @@ for (const mayReset of [true, false]) {
         .deleteRecords([{ topic: "t", partition: 0, beforeOffset: 1_500 }]);
       for (const entry of entries.slice(0, 1_500)) entry.isGone = true;
       if (mayReset) await assertFinishes(partition);
-      else await partition.sleep(60_000);
+      else await partition.sleep(50_000);
 
       assert.equal(partition.warnings.length, 1);
       assert.match(partition.warnings[0]!, mayReset ? /Resetting to offset 1500/ : /OUT_OF_RANGE/);
       assert.equal(partition.missing.length, mayReset ? 0 : 250);
+      assert.equal(listener.state().stoppedPartitions?.length ?? 0, mayReset ? 0 : 1);
     }));
 }
 

@@ -17,17 +17,25 @@ interface Load {
   readonly keyAt: (index: number) => string;
   readonly count?: number;
   readonly handlerMs?: number;
+  readonly handlerMsOf?: (key: string) => number;
   readonly fails?: (key: string, elapsedMs: number) => boolean;
 }
 
 /** Runs a backlog for four minutes, and returns the warnings about stalls. */
-async function warningsOf({ options, keyAt, count = 2_000, handlerMs = 500, fails }: Load) {
+async function warningsOf({
+  options,
+  keyAt,
+  count = 2_000,
+  handlerMs = 500,
+  fails,
+  ...load
+}: Load) {
   let warnings: string[] = [];
   await LoggedService.run(async (service) => {
     await service.send(keysOf(count, keyAt));
     const startMs = service.nowMs;
     const listener = await service.listen({ ...OPTIONS, ...options }, async (keys) => {
-      await service.sleep(handlerMs);
+      await service.sleep(load.handlerMsOf?.(keys) ?? handlerMs);
       for (const key of [keys].flat()) assert.ok(!fails?.(key, service.nowMs - startMs));
     });
 
@@ -131,8 +139,16 @@ for (const [name, load] of Object.entries<Load>({
   "an outage with a few keys": { keyAt: fourKeys, fails: (_, ms) => ms > 10_000 },
   "an outage that ends": { keyAt: fourKeys, fails: (_, ms) => ms > 10_000 && ms < 130_000 },
   "an outage with many keys": { keyAt: String, fails: (_, ms) => ms > 2_000 },
+  "an outage that fails calls which faster ones have overtaken": {
+    keyAt: (index) => (index % 10 === 0 ? `fast-${index}` : `${index % 10}`),
+    handlerMsOf: (key) => (key.startsWith("fast") ? 50 : 3_000),
+    fails: (_, ms) => ms > 11_000,
+  },
   "a hanging dependency": { keyAt: () => "a", handlerMs: 1e9 },
-  "an isolated key": { options: { isolateHotKeys: undefined }, keyAt: mixed },
+  "an isolated key": {
+    options: { isolateHotKeys: undefined, maxBufferedBytes: 500_000 },
+    keyAt: mixed,
+  },
   "partition order": { options: { ordering: "partition" }, keyAt: mixed },
   "records that wait in a retry topic": {
     options: { retryableTopic: { backoff: { delay: 600_000 } } },

@@ -13,9 +13,4 @@ export class Completions {
     this.count += 1;
     if (beganMs > this.latestBeganMs) this.latestBeganMs = beganMs;
   }
-
-  /** Returns whether a delivery that began no earlier than this one has completed. */
-  hasOvertaken({ beganMs }: Delivery): boolean {
-    return beganMs >= 0 && this.latestBeganMs >= beganMs;
-  }
 }

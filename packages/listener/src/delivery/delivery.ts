@@ -70,7 +70,8 @@ export class Delivery extends WorkItem {
   failureOutcome: ForwardedCopy | "done" | undefined;
   /** When its call timed out, in monotonic milliseconds. Set while that call is still running. */
   declare timedOutMs?: number | undefined;
-  /** When its latest retry is or was due, in monotonic milliseconds. */
+  /** When it first had to wait for a retry, and when its latest is due. Both are monotonic. */
+  declare failedMs?: number | undefined;
   declare retryAtMs?: number | undefined;
   /** Why its dead letter cannot be written until an operator acts. */
   declare stopReason?: string | undefined;

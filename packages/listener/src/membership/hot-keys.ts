@@ -1,4 +1,5 @@
 import { ErrorReporter, type AssignedPartition, type AssignmentReader } from "@naru/client/parts";
+import { isProtocolError } from "@naru/protocol";
 import type { Clock, Logger, Timer } from "@naru/runtime";
 import type { Completions } from "../delivery/completions.ts";
 import type { LimitedPartition } from "../listener-state.ts";
@@ -13,7 +14,7 @@ import type { OtherClients } from "./other-clients.ts";
 const CHECK_MS = 100;
 /** A search visits every waiting record, so one that finds nothing is not repeated at once. */
 const SEARCH_PAUSE_MS = 1_000;
-const RETRY_MS = 500;
+const RETRY_MS = { retriable: 500, other: 30_000 };
 
 /** The workers of a consumer's partitions. */
 interface Workers {
@@ -21,6 +22,7 @@ interface Workers {
   assignedOf(worker: PartitionWorker): AssignedPartition | undefined;
   boundOf(worker: PartitionWorker): LimitedPartition["bound"] | undefined;
   applyBackpressure(worker: PartitionWorker): void;
+  backOff(worker: PartitionWorker, backoffMs: number, error: string): void;
 }
 
 export interface HotKeysOptions {
@@ -154,7 +156,7 @@ export class HotKeys {
     if (reread === undefined || reader.isClosed) return;
 
     watched.fetchAtMs = Infinity;
-    let isRefilled = false;
+    let [isRefilled, retryMs] = [false, RETRY_MS.retriable];
     try {
       const chunk = await reader.rereader.read(assigned, reread);
       if (worker.isClosed || assigned.isRecreated) return;
@@ -172,9 +174,15 @@ export class HotKeys {
       if (worker.isClosed || reader.isClosed) return;
       // Mark: a refill fails
       this.#errors.failed(error, assigned.name);
+
+      // A key without records in memory cannot be reported as stuck, so its partition stops.
+      if (isProtocolError(error) && !error.retriable) {
+        retryMs = RETRY_MS.other;
+        workers.backOff(worker, retryMs, error.message);
+      }
     }
 
-    watched.fetchAtMs = isRefilled ? 0 : clock.monotonicMs() + RETRY_MS;
+    watched.fetchAtMs = isRefilled ? 0 : clock.monotonicMs() + retryMs;
     this.#resume(worker);
   }
 

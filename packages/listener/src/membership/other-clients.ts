@@ -1,4 +1,4 @@
-import type { Consumer } from "@naru/client";
+import type { Consumer, GroupMetadata } from "@naru/client";
 import {
   describeConsumerGroup,
   ErrorReporter,
@@ -17,12 +17,10 @@ const RETRY_MS = 500;
 
 /** Finds out, on demand, whether the group has a member that is not a listener. */
 export class OtherClients {
-  /** Whether the last description of the group had such a member. */
-  isPresent = false;
   readonly #cluster: Cluster;
   readonly #consumer: Consumer;
   readonly #errors: ErrorReporter;
-  #last = { generationId: -1, expiresAtMs: 0, isAbsent: false };
+  #last: { generationId: number; expiresAtMs: number; isPresent: boolean | undefined } | undefined;
   #request: Promise<void> | undefined;
 
   constructor(cluster: Cluster, consumer: Consumer, logger: Logger) {
@@ -32,18 +30,26 @@ export class OtherClients {
     this.#errors = new ErrorReporter(logger, subject, cluster.runtime.clock);
   }
 
+  /** Whether a recent description of the group had such a member. Undefined without one. */
+  get isPresent(): boolean | undefined {
+    return this.#isCurrent ? this.#last!.isPresent : undefined;
+  }
+
+  get #isCurrent(): boolean {
+    if (this.#last?.generationId !== this.#consumer.groupMetadata().generationId) return false;
+    return this.#cluster.runtime.clock.monotonicMs() < this.#last.expiresAtMs;
+  }
+
   /** Returns whether there are known to be none. Calls `retry` if a request then shows that. */
   areAbsent(retry: () => void): boolean {
-    const { groupId, generationId } = this.#consumer.groupMetadata();
-    const isExpired = this.#cluster.runtime.clock.monotonicMs() >= this.#last.expiresAtMs;
-    if (generationId === this.#last.generationId && !isExpired) return this.#last.isAbsent;
+    if (this.#isCurrent) return this.isPresent === false;
 
-    this.#request ??= this.#update(groupId, generationId);
-    void this.#request.then(() => this.#last.isAbsent && retry());
+    this.#request ??= this.#update(this.#consumer.groupMetadata());
+    void this.#request.then(() => this.isPresent === false && retry());
     return false;
   }
 
-  async #update(groupId: string, generationId: number): Promise<void> {
+  async #update({ groupId, generationId }: GroupMetadata): Promise<void> {
     let isPresent: boolean | undefined;
     try {
       isPresent = await this.#describe(groupId);
@@ -54,8 +60,7 @@ export class OtherClients {
 
     const validMs = isPresent === undefined ? RETRY_MS : EXPIRY_MS;
     const expiresAtMs = this.#cluster.runtime.clock.monotonicMs() + validMs;
-    this.#last = { generationId, expiresAtMs, isAbsent: isPresent === false };
-    this.isPresent = isPresent ?? this.isPresent;
+    this.#last = { generationId, expiresAtMs, isPresent };
     this.#request = undefined;
   }
 

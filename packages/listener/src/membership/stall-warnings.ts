@@ -82,12 +82,11 @@ export class StallWarnings {
     const queues = keyQueuesOf(worker);
     const begun = queues.filter(({ head }) => head.beganMs >= 0);
     const stuck = begun.filter(({ head }) => hasFailed(head) || nowMs - head.beganMs >= STALL_MS);
-    const inOutage = stuck.filter(({ head }) => !this.#options.completions.hasOvertaken(head));
-    if (isOutage(inOutage, begun)) stall.sinceMs = nowMs;
+    if (isOutage(stuck, sizeOf(begun), this.#options.completions)) stall.sinceMs = nowMs;
 
     const isEvenBacklog =
       stuck.every(({ head }) => nowMs - head.beganMs < STALL_MS) && worker.lanes.areEquallyBusy;
-    stall.isReported = nowMs - stall.sinceMs >= STALL_MS && !isEvenBacklog;
+    stall.isReported = nowMs - stall.sinceMs >= STALL_MS && !isEvenBacklog && queues.length > 0;
     if (stall.isReported) this.#warn(worker, bound, queues);
   }
 

@@ -198,6 +198,7 @@ export class PartitionWorker implements TopicPartition {
       offsets: this.offsets,
       memory: this.#memory,
       lanes: this.lanes,
+      callSize: this.keyBatches?.recordCountMax ?? 1,
       onReady: (delivery) => this.#ready.push(delivery),
     }));
   }

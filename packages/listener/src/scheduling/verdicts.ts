@@ -122,6 +122,7 @@ export class Verdicts {
     if (worker.isClosed) return;
 
     const { clock, dueRetries, ready, fillSlots } = this.#options;
+    delivery.failedMs ??= clock.monotonicMs();
     delivery.retryAtMs = atMs;
     delivery.retryTimer = clock.schedule(Math.max(0, atMs - clock.monotonicMs()), () => {
       delivery.retryTimer = undefined;

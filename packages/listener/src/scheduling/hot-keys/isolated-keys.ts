@@ -12,7 +12,9 @@ import { RereadBudget } from "./reread-budget.ts";
 /** The part of a partition's memory that its isolated keys divide. They yield to other keys. */
 const MEMORY_RATIO = { min: 1 / 2, max: 3 / 4 };
 /** The parts of its quota below which a key's refill begins, and needs another fetch. */
-const REFILL_RATIOS = { begin: 1 / 8, end: 3 / 4 };
+const REFILL_RATIOS = { begin: 1 / 8, withoutReserve: 1 / 2, end: 3 / 4 };
+/** The running call and the next one. An advancing key needs a quota of twice that, or slows down. */
+const RESERVE_CALLS = 2;
 /** A trimmed key regains this part of each processed record's memory. The next trim may drop it. */
 const REGROWTH_RATIO = 1 / 4;
 
@@ -21,6 +23,8 @@ export interface WorkerParts {
   readonly offsets: PartitionOffsets;
   readonly memory: RecordMemory;
   readonly lanes: Lanes;
+  /** The most records in one handler call. */
+  readonly callSize: number;
   readonly onReady: (delivery: Delivery) => void;
 }
 
@@ -95,15 +99,14 @@ export class IsolatedKeys {
 
   /** Returns how many more offsets may be dropped, if a queue becomes one of this many keys. */
   remainingSpanFor({ head, size, span }: KeyQueue, keyCount: number): number {
-    if (this.#isUnbudgeted(keyCount)) return Infinity;
-
-    const { memory, offsets } = this.#parts;
-    const recordsPerBatch = this.batchBytes / wireBytesOf(head.record);
-    const refillBytes = (this.#poolBytes / keyCount) * (1 - REFILL_RATIOS.begin);
-    const recordsPerRefill = refillBytes / memory.bytesAlone(head);
+    const { memory, offsets, callSize } = this.#parts;
+    const poolBytes = keyCount === 1 ? this.shareBytes * MEMORY_RATIO.max : this.#poolBytes;
+    const quotaCount = poolBytes / keyCount / memory.bytesAlone(head);
+    if (quotaCount < 2 * RESERVE_CALLS * callSize) return 0;
 
     // A record batch is fetched once for each refill that takes some of its records.
-    const readsMin = (recordsPerBatch * (size / span)) / recordsPerRefill;
+    const countPerBatch = (this.batchBytes / wireBytesOf(head.record)) * (size / span);
+    const readsMin = countPerBatch / (quotaCount * (1 - REFILL_RATIOS.begin));
     return this.budget.remainingAt(offsets.position, readsMin);
   }
 
@@ -175,8 +178,10 @@ export class IsolatedKeys {
     if (record.offset < key.readTo) return true;
 
     const hasTail = key.tail.size > 0;
+    const mayDrop = (): boolean =>
+      isBlocked(key.head) || key.spanTo(delivery) <= this.budget.remainingAt(delivery.nextOffset);
     if (!hasTail && !key.hasDropped && this.hasRoom(key)) this.append(key, delivery);
-    else if (!hasTail && this.#mayDrop(key, delivery)) this.#drop(key, delivery);
+    else if (!hasTail && mayDrop()) this.#drop(key, delivery);
     else this.#addToTail(key, delivery);
     return true;
   }
@@ -189,8 +194,10 @@ export class IsolatedKeys {
 
   /** Updates and returns whether a key's dropped records should be fetched now. */
   needsRefill(key: IsolatedKey): boolean {
+    const hasReserve = key.lane.waiting.size >= RESERVE_CALLS * this.#parts.callSize;
+    const beginRatio = hasReserve ? REFILL_RATIOS.begin : REFILL_RATIOS.withoutReserve;
     key.isRefilling =
-      key.hasDropped && this.hasRoom(key, REFILL_RATIOS[key.isRefilling ? "end" : "begin"]);
+      key.hasDropped && this.hasRoom(key, key.isRefilling ? REFILL_RATIOS.end : beginRatio);
     return key.isRefilling;
   }
 
@@ -259,16 +266,6 @@ export class IsolatedKeys {
     const unusedBytes =
       this.shareBytes * MEMORY_RATIO.max - (this.#parts.memory.bytes - this.#bytes);
     return Math.max(this.shareBytes * MEMORY_RATIO.min, unusedBytes);
-  }
-
-  /** Such a key exceeds the budget only if its records are tiny, and so cheap to fetch. */
-  #isUnbudgeted(keyCount: number): boolean {
-    return keyCount === 1 && this.batchBytes <= this.shareBytes;
-  }
-
-  #mayDrop(key: IsolatedKey, delivery: Delivery): boolean {
-    if (isBlocked(key.head) || this.#isUnbudgeted(this.size)) return true;
-    return key.spanTo(delivery) <= this.budget.remainingAt(delivery.nextOffset);
   }
 
   #drop(key: IsolatedKey, delivery: Delivery): void {

@@ -24,7 +24,7 @@ export class IsolationPolicy {
   /** The limit for advancing keys. Only the offset metadata limits the blocked ones. */
   readonly #advancingMax: number;
   readonly #completions: Completions;
-  /** The retry that each failed record was waiting for while no later call had succeeded. */
+  /** The retry that each failed record was waiting for when an outage was last seen. */
   readonly #retriesInOutage = new WeakMap<Delivery, number>();
 
   constructor(advancingMax: number, completions: Completions) {
@@ -38,8 +38,7 @@ export class IsolationPolicy {
     const keys = worker.openIsolatedKeys();
     const queues = keyQueuesOf(worker);
     const waitingCount = sizeOf(queues);
-    const inOutage = queues.filter(({ head }) => this.#mayBeInOutage(head));
-    if (inOutage.length > 1 && isOutage(inOutage, queues)) return [];
+    if (this.#awaitRecovery(queues, waitingCount)) return [];
 
     const eligible = keys.eligible(queues.filter(({ size }) => size >= SIZE_MIN));
     const long = eligible.filter(({ size }) => size >= waitingCount * LONG_RATIO);
@@ -57,13 +56,15 @@ export class IsolationPolicy {
     return this.#withinLimits(keys, advancing);
   }
 
-  /** Whether a record has failed, and has not failed again since a later call succeeded. */
-  #mayBeInOutage(head: Delivery): boolean {
-    if (!hasFailed(head)) return false;
+  /** Returns whether several keys are in an outage, or have not been retried since one. */
+  #awaitRecovery(queues: readonly KeyQueue[], waitingCount: number): boolean {
+    const failed = queues.filter(({ head }) => hasFailed(head));
+    const retries = this.#retriesInOutage;
+    if (failed.length > 1 && isOutage(failed, waitingCount, this.#completions))
+      for (const { head } of failed) retries.set(head, head.retryAtMs ?? -1);
 
-    const { retryAtMs = -1 } = head;
-    if (!this.#completions.hasOvertaken(head)) this.#retriesInOutage.set(head, retryAtMs);
-    return this.#retriesInOutage.get(head) === retryAtMs;
+    const waiting = failed.filter(({ head }) => retries.get(head) === (head.retryAtMs ?? -1));
+    return sizeOf(waiting) * 2 > waitingCount;
   }
 
   /** Returns the queues that free the most memory for each offset that is fetched again. */

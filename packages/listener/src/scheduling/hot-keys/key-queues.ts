@@ -1,3 +1,4 @@
+import type { Completions } from "../../delivery/completions.ts";
 import type { Delivery, Lane } from "../../delivery/delivery.ts";
 import type { PartitionWorker } from "../partition-worker.ts";
 import type { IsolatedKey } from "./isolated-key.ts";
@@ -42,11 +43,17 @@ export function sizeOf(queues: readonly KeyQueue[]): number {
 }
 
 /**
- * Returns whether the queues that no later call has overtaken suggest an outage. The keys count as
- * well as the records, because the call of a slow key is overtaken before it fails.
+ * Returns whether the latest call is among the stuck ones, and most records wait for a failure
+ * since which no call has succeeded. A slow call can be overtaken before an outage makes it fail.
  */
-export function isOutage(affected: readonly KeyQueue[], all: readonly KeyQueue[]): boolean {
-  return affected.length * 2 >= all.length || sizeOf(affected) * 2 > sizeOf(all);
+export function isOutage(
+  stuck: readonly KeyQueue[],
+  waitingCount: number,
+  { latestBeganMs }: Completions,
+): boolean {
+  const affected = stuck.filter(({ head }) => (head.failedMs ?? head.beganMs) > latestBeganMs);
+  const hasLatestCall = affected.some(({ head }) => head.beganMs > latestBeganMs);
+  return hasLatestCall && sizeOf(affected) * 2 > waitingCount;
 }
 
 /** Returns whether a record has been in a call that failed, or is held. */
