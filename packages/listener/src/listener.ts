@@ -83,8 +83,16 @@ export class Listener {
     this.#processing = new RecordProcessing(kafka, settings, logger);
     this.#monitor = this.#createMonitor();
 
+    // The other half of the buffer is for the retry and dead-letter topics.
+    const memoryShare = (settings.retryableTopic ?? settings.dltHandler) === undefined ? 1 : 0.5;
     const container = {
-      ...limitsOf(settings),
+      concurrency: settings.concurrency,
+      ordering: settings.ordering,
+      commitIntervalMs: settings.commitIntervalMs,
+      maxBufferedBytes: settings.maxBufferedBytes * memoryShare,
+      memoryShare,
+      topicBatches: settings.topicBatches,
+      isolatedKeysMax: isolatedKeysMaxOf(settings),
       name: settings.id,
       kafka,
       logger,
@@ -403,30 +411,6 @@ export class Listener {
 
 function topicPartitionOf({ topic, partition }: TopicPartition): TopicPartition {
   return { topic, partition };
-}
-
-type Limit =
-  | "topicBatches"
-  | "isolatedKeysMax"
-  | "concurrency"
-  | "ordering"
-  | "commitIntervalMs"
-  | "maxBufferedBytes"
-  | "memoryShare";
-
-function limitsOf(settings: ListenerSettings): Pick<ContainerOptions, Limit> {
-  const { concurrency, ordering, commitIntervalMs, maxBufferedBytes } = settings;
-  // The other half of the buffer is for the retry and dead-letter topics.
-  const memoryShare = (settings.retryableTopic ?? settings.dltHandler) === undefined ? 1 : 0.5;
-  return {
-    concurrency,
-    ordering,
-    commitIntervalMs,
-    maxBufferedBytes: maxBufferedBytes * memoryShare,
-    memoryShare,
-    topicBatches: settings.topicBatches,
-    isolatedKeysMax: isolatedKeysMaxOf(settings),
-  };
 }
 
 /** Wraps a handler so that its result or error is sent to the requester as a reply. */

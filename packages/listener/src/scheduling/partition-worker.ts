@@ -80,26 +80,20 @@ export class PartitionWorker implements TopicPartition {
   constructor(
     { topic, partition }: TopicPartition,
     ordering: Ordering,
-    {
-      source = NO_SOURCE,
-      hasOpenRecords = false,
-      orderingKey,
-      keyBatches,
-      probes,
-      completions,
-    }: WorkerOptions = {},
+    options: WorkerOptions = {},
   ) {
+    const { source = NO_SOURCE, hasOpenRecords = false, keyBatches } = options;
     this.topic = topic;
     this.partition = partition;
     this.source = source;
     this.#ordering = ordering;
     this.keyBatches = keyBatches;
-    this.#completions = completions;
-    this.probes = keyBatches && (probes ?? new OutageProbes());
+    this.#completions = options.completions;
+    this.probes = keyBatches && (options.probes ?? new OutageProbes());
     this.offsets = new PartitionOffsets({
       limitsMetadata: ordering !== "partition" && !hasOpenRecords,
     });
-    this.lanes = new Lanes(ordering, orderingKey);
+    this.lanes = new Lanes(ordering, options.orderingKey);
     // The number of open records that fit must not depend on how they were fetched.
     this.#memory = new RecordMemory(hasOpenRecords ? 0 : OWN_BUFFER_BYTES);
   }
