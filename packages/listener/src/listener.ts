@@ -74,7 +74,9 @@ export class Listener {
     this.#events = events;
     this.#logger = logger;
     this.#scope = scope;
-    this.#timedPause = new TimedPause(clock, () => this.#onTimedPauseEnded());
+    this.#timedPause = new TimedPause(clock, () => {
+      for (const container of this.#containers) container.onTimedPauseEnded();
+    });
     this.#metrics = new LoadMetrics(settings, {
       load: () => this.#load(),
       lag: () => this.lag(),
@@ -286,10 +288,6 @@ export class Listener {
   pauseFor(durationMs: number): void {
     checkDelay(durationMs, "The duration of pauseFor");
     if (this.#status !== "stopped") this.#timedPause.extend(durationMs);
-  }
-
-  #onTimedPauseEnded(): void {
-    for (const container of this.#containers) container.onTimedPauseEnded();
   }
 
   /** Returns the group that consumes a topic. */

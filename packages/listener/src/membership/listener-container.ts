@@ -63,9 +63,7 @@ export class ListenerContainer {
     const previous = this.#consumer;
     if (previous !== undefined && !previous.isClosing) return previous.started;
 
-    const consumer = new ListenerConsumer(this.#options, (partition) =>
-      this.#isPartitionPaused(partition),
-    );
+    const consumer = new ListenerConsumer(this.#options, this.#isPartitionPaused);
     this.#earlierRereadBytes += previous?.workers.hotKeys?.rereadBytes ?? 0;
     this.#consumer = consumer;
     void consumer.run(previous && this.#awaitClosed(previous));
@@ -89,8 +87,9 @@ export class ListenerContainer {
     this.#setPaused(partitions, false);
   }
 
+  /** Starts the deliveries that a timed pause held back. */
   onTimedPauseEnded(): void {
-    this.#consumer?.onTimedPauseEnded();
+    this.#consumer?.queue.resume();
   }
 
   /** Copies the pause state of another container of the same listener. Call it before `start`. */
@@ -104,7 +103,7 @@ export class ListenerContainer {
   }
 
   load(): ListenerLoad {
-    let runningHandlers = this.#consumer?.runningBatchCount ?? 0;
+    let runningHandlers = this.#consumer?.queue.runningBatchCount ?? 0;
     let waitingRecords = 0;
 
     for (const worker of this.workers) {
@@ -160,9 +159,8 @@ export class ListenerContainer {
     return this.#consumer?.workers.all ?? [];
   }
 
-  #isPartitionPaused(partition: TopicPartition): boolean {
-    return this.#pauses.get(nameOf(partition)) ?? this.#isPaused;
-  }
+  readonly #isPartitionPaused = (partition: TopicPartition): boolean =>
+    this.#pauses.get(nameOf(partition)) ?? this.#isPaused;
 
   #setPaused(partitions: readonly TopicPartition[] | undefined, isPaused: boolean): void {
     if (partitions === undefined) {
@@ -177,7 +175,7 @@ export class ListenerContainer {
       if (partitions !== undefined && !names.has(nameOf(worker))) continue;
       worker.isPaused = isPaused;
       if (!isPaused) worker.stoppedBy = undefined;
-      this.#consumer?.wake(worker);
+      this.#consumer?.queue.wake(worker);
     }
   }
 }

@@ -1,7 +1,7 @@
 import type { Delivery } from "../delivery/delivery.ts";
 import type { Work } from "../delivery/running-batch.ts";
 
-/** A binary min-heap of the deliveries that are ready to be processed, ordered by offset. */
+/** A binary min-heap of ready deliveries. Ordering by `nextOffset` avoids reading the record. */
 export class ReadyDeliveries<Item extends Work = Delivery> {
   readonly #heap: Item[] = [];
 
@@ -23,7 +23,7 @@ export class ReadyDeliveries<Item extends Work = Delivery> {
     let at = heap.length;
     while (at > 0) {
       const parent = (at - 1) >> 1;
-      if (offsetOf(heap[parent]!) <= offsetOf(delivery)) break;
+      if (heap[parent]!.nextOffset <= delivery.nextOffset) break;
       heap[at] = heap[parent]!;
       at = parent;
     }
@@ -38,17 +38,12 @@ export class ReadyDeliveries<Item extends Work = Delivery> {
     let at = 0;
     for (let child = 1; child < heap.length; child = 2 * at + 1) {
       const right = heap[child + 1];
-      if (right !== undefined && offsetOf(right) < offsetOf(heap[child]!)) child += 1;
-      if (offsetOf(last) <= offsetOf(heap[child]!)) break;
+      if (right !== undefined && right.nextOffset < heap[child]!.nextOffset) child += 1;
+      if (last.nextOffset <= heap[child]!.nextOffset) break;
       heap[at] = heap[child]!;
       at = child;
     }
     heap[at] = last;
     return first;
   }
-}
-
-/** Uses `nextOffset`, which sorts the same and avoids reading the record. */
-function offsetOf({ nextOffset }: Work): number {
-  return nextOffset;
 }
