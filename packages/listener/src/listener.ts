@@ -2,9 +2,9 @@ import type { Kafka, TopicPartition } from "@naru/client";
 import { clusterBehind } from "@naru/client/parts";
 import { messageOf } from "@naru/runtime";
 import type { Call } from "./attempts/attempts.ts";
-import { HandlerCall, type AnyHandler } from "./attempts/handler-call.ts";
+import { createHandlerCall, type AnyHandler } from "./attempts/handler-call.ts";
 import { withHandlerTimeout } from "./attempts/handler-timeout.ts";
-import { BatchCall } from "./batches/batch-call.ts";
+import { createBatchCall } from "./batches/batch-call.ts";
 import { blockageError, stoppedPartitionsOf } from "./blocked-work.ts";
 import { checkDelay } from "./delay.ts";
 import type { Delivery } from "./delivery/delivery.ts";
@@ -327,14 +327,11 @@ export class Listener {
   #createCall(handler: AnyHandler): Call {
     const { batch, orderingKey, topics } = this.settings;
     const options = { handler, topics: topics.serdes };
-    const target = batch
-      ? new BatchCall(
-          { ...options, hasPartition: hasPartitionBatches(this.settings) },
-          this.#logger,
-        )
-      : new HandlerCall(options);
+    const hasPartition = hasPartitionBatches(this.settings);
+    const call = batch
+      ? createBatchCall({ ...options, hasPartition }, this.#logger)
+      : createHandlerCall(options);
 
-    const call: Call = (work) => target.call(work);
     return orderingKey === undefined ? call : withOrderingKeyErrors(call);
   }
 

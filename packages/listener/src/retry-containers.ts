@@ -1,5 +1,5 @@
 import type { Call, FailurePolicy } from "./attempts/attempts.ts";
-import { HandlerCall, type AnyHandler } from "./attempts/handler-call.ts";
+import { createHandlerCall, type AnyHandler } from "./attempts/handler-call.ts";
 import type { ListenerOptions } from "./listener-options.ts";
 import type { ContainerOptions } from "./membership/container-options.ts";
 import { ListenerContainer, type Container } from "./membership/listener-container.ts";
@@ -190,8 +190,7 @@ export class RetryContainers {
 
     // No serdes are used, because the record may have been dead-lettered for failing to
     // deserialize.
-    const handlerCall = new HandlerCall({ handler, topics: new Map() });
-    const call = this.#instrument((work) => handlerCall.call(work));
+    const call = this.#instrument(createHandlerCall({ handler, topics: new Map() }));
     const { process } = this.#processing.create({ call, isBatch: false, policy });
 
     // Dead letters are unordered, so that a failing one blocks no others. Transactions require

@@ -15,28 +15,14 @@ export interface HandlerCallOptions {
   readonly topics: ReadonlyMap<string, Topic>;
 }
 
-/** Calls the user's function once for a record. */
-export class HandlerCall {
-  readonly #options: HandlerCallOptions;
-  readonly #handler: (message: unknown, record: HandledRecord) => unknown;
+/**
+ * Returns a call of the user's function for one record. The call throws what the handler throws,
+ * or the `serdeFailure` of a value that cannot be read.
+ */
+export function createHandlerCall(options: HandlerCallOptions): (work: WorkItem) => unknown {
+  const handler = options.handler as (message: unknown, record: HandledRecord) => unknown;
 
-  constructor(options: HandlerCallOptions) {
-    this.#options = options;
-    this.#handler = options.handler as (message: unknown, record: HandledRecord) => unknown;
-  }
-
-  /** Throws what the handler throws, or the `serdeFailure` of a value that cannot be read. */
-  call(work: WorkItem): unknown {
-    const { record } = work;
-    const topic = this.#options.topics.get(work.sourceTopic);
-    if (topic !== undefined) return this.#decodeAndCall(work, topic);
-
-    const handled = new HandledRecord(work, record);
-    work.transaction?.attachTo(handled);
-    return this.#handler(record.value?.toString() ?? "", handled);
-  }
-
-  async #decodeAndCall(work: WorkItem, topic: Topic): Promise<unknown> {
+  const decodeAndCall = async (work: WorkItem, topic: Topic): Promise<unknown> => {
     const { transaction } = work;
     let handled: HandledRecord;
     try {
@@ -46,8 +32,18 @@ export class HandlerCall {
     }
 
     transaction?.attachTo(handled);
-    return this.#handler(handled.value, handled);
-  }
+    return handler(handled.value, handled);
+  };
+
+  return (work) => {
+    const { record } = work;
+    const topic = options.topics.get(work.sourceTopic);
+    if (topic !== undefined) return decodeAndCall(work, topic);
+
+    const handled = new HandledRecord(work, record);
+    work.transaction?.attachTo(handled);
+    return handler(record.value?.toString() ?? "", handled);
+  };
 }
 
 /** Returns the failure for a serde's error: a `Reject`, unless the serde has asked for a retry. */

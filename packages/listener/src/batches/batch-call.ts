@@ -1,6 +1,6 @@
 import type { Topic } from "@naru/client";
 import { advise, type Logger, type WarningOwner } from "@naru/runtime";
-import type { FailedRecord } from "../attempts/failed-records.ts";
+import type { FailedRecord, RecordsCall } from "../attempts/failed-records.ts";
 import { HandledRecord } from "../attempts/handled-record.ts";
 import { serdeFailure, type HandlerCallOptions } from "../attempts/handler-call.ts";
 import {
@@ -37,38 +37,29 @@ interface BatchContents {
   readonly serdeFailures: readonly RecordFailure[];
 }
 
-/** Calls the user's function once for all records of a batch. */
-export class BatchCall {
-  readonly #topics: ReadonlyMap<string, Topic>;
-  readonly #handler: AnyBatchHandler;
-  readonly #warnings: WarningOwner;
-  readonly #hasPartition: boolean;
+/**
+ * Returns a call of the user's function for all records of a batch. The call resolves to the
+ * records that the handler marked as failed and the records that could not be deserialized, which
+ * are not passed to the handler. It rethrows the handler's error.
+ */
+export function createBatchCall(options: BatchCallOptions, logger: Logger): RecordsCall {
+  const handler = options.handler as unknown as AnyBatchHandler;
+  const warnings = { logger };
 
-  constructor({ handler, topics, hasPartition }: BatchCallOptions, logger: Logger) {
-    this.#hasPartition = hasPartition;
-    this.#warnings = { logger };
-    this.#topics = topics;
-    this.#handler = handler as unknown as AnyBatchHandler;
-  }
-
-  /**
-   * Resolves to the records that the handler marked as failed and the records that could not be
-   * deserialized, which are not passed to the handler. Rethrows the handler's error.
-   */
-  async call(work: Work): Promise<readonly FailedRecord[]> {
+  return async (work) => {
     const { transaction } = work;
-    const topic = this.#topics.get(work.sourceTopic);
+    const topic = options.topics.get(work.sourceTopic);
     const { raws, members, records, messages, serdeFailures } =
       topic === undefined ? readAsText(work) : await deserialize(work, topic);
 
     if (members !== undefined) adoptFailures(records, members);
 
-    const batch = new HandledBatch(work, { records, messages, members }, this.#hasPartition);
+    const batch = new HandledBatch(work, { records, messages, members }, options.hasPartition);
     for (const record of records) transaction?.attachTo(record);
     transaction?.attachTo(batch);
-    if (messages.length > 0) throwIfFailure(await this.#handler(messages, batch));
+    if (messages.length > 0) throwIfFailure(await handler(messages, batch));
     batch.end();
-    if (batch.hasAmbiguousFailures) this.#failAll(batch);
+    if (batch.hasAmbiguousFailures) failAll(batch, warnings);
 
     const failures = Array.from(
       batch.failures,
@@ -81,21 +72,21 @@ export class BatchCall {
     // The output for a record that is delivered again must not be committed now.
     const mustAbort = transaction !== undefined && batch.hasUnskippedRecords;
     return failedInOrder(work, thrown, { mustAbort });
-  }
+  };
+}
 
-  /** Throws one of the handler's errors. A `Hold` takes precedence over the others. */
-  #failAll({ topic, failures }: HandledBatch): never {
-    advise(
-      this.#warnings,
-      "NARU_BATCH_MODIFIED",
-      `listener: a whole batch of ${topic} failed, because the handler modified messages or ` +
-        "batch.records in place, which makes the index of batch.fail ambiguous. Modify a " +
-        "copy, and pass the original index.",
-    );
+/** Throws one of the handler's errors. A `Hold` takes precedence over the others. */
+function failAll({ topic, failures }: HandledBatch, warnings: WarningOwner): never {
+  advise(
+    warnings,
+    "NARU_BATCH_MODIFIED",
+    `listener: a whole batch of ${topic} failed, because the handler modified messages or ` +
+      "batch.records in place, which makes the index of batch.fail ambiguous. Modify a " +
+      "copy, and pass the original index.",
+  );
 
-    const errors = [...failures.values()];
-    throw errors.find(isHold) ?? errors[0];
-  }
+  const errors = [...failures.values()];
+  throw errors.find(isHold) ?? errors[0];
 }
 
 function readAsText(work: Work): BatchContents {
