@@ -156,6 +156,7 @@ export const baseFiles: readonly string[] = [
   "failure-text",
   "hold-and-reject",
   "listener-batch",
+  "listener-context",
   "listener-logger",
   "listener-options",
   "listener-record",

@@ -23,19 +23,10 @@ export function failurePolicyOf(
   const deadLetters =
     forwarding ?? (needsDeadLetters ? impliedDeadLetters(container, settings) : undefined);
 
-  const { clock, random } = kafka.runtime;
+  const { clock } = kafka.runtime;
   const needsReject = forwarding !== undefined && !needsDeadLetters;
   const rejectHint = needsReject ? new RejectHint(logger, clock, completions!) : undefined;
-  return new RetryInPlace({
-    attempts,
-    backoff,
-    clock,
-    random,
-    logger,
-    events,
-    deadLetters,
-    rejectHint,
-  });
+  return new RetryInPlace({ kafka, logger, events, attempts, backoff, deadLetters, rejectHint });
 }
 
 function impliedDeadLetters(

@@ -12,6 +12,7 @@ import { Emitter, type ListenerEvents } from "./events.ts";
 import { failurePolicyOf } from "./failure-policy.ts";
 import type { HandlerScope } from "./handler-scope.ts";
 import { hasPartitionBatches } from "./listener-batch.ts";
+import type { ListenerContext } from "./listener-context.ts";
 import { listenerLogger, type ListenerLogger } from "./listener-logger.ts";
 import type { ListenerLoad, ListenerState, PartitionLag } from "./listener-state.ts";
 import type { ContainerOptions } from "./membership/container-options.ts";
@@ -410,14 +411,10 @@ function topicPartitionOf({ topic, partition }: TopicPartition): TopicPartition 
 
 /** Wraps a handler so that its result or error is sent to the requester as a reply. */
 function withReplies(
-  { kafka, logger, events }: Pick<ContainerOptions, "kafka" | "logger" | "events">,
-  handlerSpec: HandlerSpec,
+  context: ListenerContext,
+  { call, isBatch, policy }: HandlerSpec,
   options: ListenerSettings,
 ): HandlerSpec {
-  const replier = new Replier({ kafka, logger, events, noReplyPolicy: handlerSpec.policy });
-  return {
-    call: replier.withReply(handlerSpec.call, options),
-    isBatch: handlerSpec.isBatch,
-    policy: replier,
-  };
+  const replier = new Replier(context, policy);
+  return { call: replier.withReply(call, options), isBatch, policy: replier };
 }

@@ -9,7 +9,7 @@ import {
   commitPositions,
   type GroupTopics,
 } from "./retry-topics/commit-positions.ts";
-import { DeadLetterRetries } from "./retry-topics/dead-letter-retries.ts";
+import { deadLetterRetries } from "./retry-topics/dead-letter-retries.ts";
 import { ForwardRecord } from "./retry-topics/forward-record.ts";
 import { deadLetterProcessor, retryTopicProcessor } from "./retry-topics/forwarded-records.ts";
 import { findObsoleteTopics } from "./retry-topics/obsolete-topics.ts";
@@ -179,14 +179,7 @@ export class RetryContainers {
   }
 
   #createDeadLetterContainers(handler: AnyHandler): ListenerContainer[] {
-    const { kafka, logger, events } = this.#container;
-    const { clock } = kafka.runtime;
-    const policy = new DeadLetterRetries({
-      clock,
-      logger,
-      events,
-      dltStrategy: this.#options.retryableTopic?.dltStrategy,
-    });
+    const policy = deadLetterRetries(this.#container, this.#options.retryableTopic?.dltStrategy);
 
     // No serdes are used, because the record may have been dead-lettered for failing to
     // deserialize.

@@ -9,9 +9,9 @@ const location = "listener: orders-1 at offset 7";
 const error = new Error("why");
 
 function fail(scene: ListenerScene, options: RetryOptions, attempt: number, thrown: Error) {
-  const { clock, random, logger, events } = scene;
+  const { logger, events } = scene;
   const delivery = Object.assign(deliveryOf(recordOf()), { attempt });
-  const policy = new RetryInPlace({ ...options, clock, random, logger, events });
+  const policy = new RetryInPlace({ ...options, kafka: scene.kafka(), logger, events });
   const verdict = policy.failed(delivery, thrown);
   const [failed, ...emitted] = scene.emitted();
   assert.deepEqual(failed, { failed: 7, attempt, error: "why" });

@@ -1,11 +1,9 @@
-import type { Clock, Random } from "@naru/runtime";
 import { delayBefore, withJitter, type Backoff } from "../backoff.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
 import type { Verdict } from "../delivery/outcome.ts";
-import type { Emitter, ListenerEvents } from "../events.ts";
 import { holdDelayOf, isHold, isReject } from "../hold-and-reject.ts";
-import type { ListenerLogger } from "../listener-logger.ts";
+import type { ListenerContext } from "../listener-context.ts";
 import type { RetryOptions } from "../listener-options.ts";
 import type { FailureOutcome, FailurePolicy } from "./attempts.ts";
 import { failureText } from "../failure-text.ts";
@@ -13,11 +11,7 @@ import type { RejectHint } from "./reject-hint.ts";
 
 const DEFAULT_BACKOFF: Backoff = { delay: 100, multiplier: 2, maxDelay: 30_000 };
 
-export interface RetryInPlaceOptions extends RetryOptions {
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: ListenerLogger;
-  readonly events: Emitter<ListenerEvents>;
+export interface RetryInPlaceOptions extends ListenerContext, RetryOptions {
   /** Takes over the records that are rejected or have no attempts left. `attempts` requires it. */
   readonly deadLetters?: FailurePolicy | undefined;
   /** Set if only a `Reject` moves a record to the dead-letter topic. */
@@ -44,12 +38,12 @@ export class RetryInPlace implements FailurePolicy {
   }
 
   readonly backoffAfter = (attempt: number): number => {
-    const { backoff = DEFAULT_BACKOFF, random } = this.#options;
-    return withJitter(delayBefore(attempt + 1, backoff), backoff, random);
+    const { backoff = DEFAULT_BACKOFF, kafka } = this.#options;
+    return withJitter(delayBefore(attempt + 1, backoff), backoff, kafka.runtime.random);
   };
 
   #verdictOn(delivery: Delivery, thrown: unknown): Verdict {
-    const { clock, logger, events, rejectHint } = this.#options;
+    const { kafka, logger, events, rejectHint } = this.#options;
     const { record, attempt } = delivery;
     const error = failureOf(thrown);
     const message = failureText(error, thrown);
@@ -72,7 +66,7 @@ export class RetryInPlace implements FailurePolicy {
     }
     events.emit("retried", { record, attempt: attempt + 1, delayMs, topic: undefined });
     return {
-      retryAtMs: clock.monotonicMs() + delayMs,
+      retryAtMs: kafka.runtime.clock.monotonicMs() + delayMs,
       ...(heldMs !== undefined && { isRequested: true }),
     };
   }

@@ -1,7 +1,6 @@
-import type { ConsumerOptions, Kafka } from "@naru/client";
-import type { Emitter, ListenerEvents } from "../events.ts";
+import type { ConsumerOptions } from "@naru/client";
 import type { BatchOptions } from "../listener-batch.ts";
-import type { ListenerLogger } from "../listener-logger.ts";
+import type { ListenerContext } from "../listener-context.ts";
 import type { OrderingKey, Ordering } from "../ordering-key.ts";
 import type { Completions } from "../delivery/completions.ts";
 import type { Processors } from "../scheduling/work-queue.ts";
@@ -9,12 +8,9 @@ import type { TimedPause } from "../timed-pause.ts";
 import type { OffsetTransactions } from "./offset-commits.ts";
 
 /** Options of a container: its subscription, its concurrency and its processing function. */
-export interface ContainerOptions extends Processors {
+export interface ContainerOptions extends ListenerContext, Processors {
   /** The listener's name in log and error messages. */
   readonly name: string;
-  readonly kafka: Kafka;
-  /** Appends the listener's id. Use it for each message that does not contain `name`. */
-  readonly logger: ListenerLogger;
   readonly consumer: ConsumerOptions;
   readonly concurrency: number;
   readonly ordering: Ordering;
@@ -42,5 +38,4 @@ export interface ContainerOptions extends Processors {
   readonly onFailure?: ((error: Error) => void) | undefined;
   /** Set if `process` uses transactions. */
   readonly transactions?: OffsetTransactions | undefined;
-  readonly events: Emitter<ListenerEvents>;
 }

@@ -1,38 +1,25 @@
-import type { Clock } from "@naru/runtime";
 import type { FailurePolicy } from "../attempts/attempts.ts";
 import { failureText } from "../failure-text.ts";
 import { delayBefore } from "../backoff.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
 import type { Verdict } from "../delivery/outcome.ts";
-import type { Emitter, ListenerEvents } from "../events.ts";
 import { holdDelayOf, isReject } from "../hold-and-reject.ts";
-import type { ListenerLogger } from "../listener-logger.ts";
+import type { ListenerContext } from "../listener-context.ts";
 import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
 
 const BACKOFF = { delay: 1_000, multiplier: 2, maxDelay: 60_000 };
-
-export interface DeadLetterRetriesOptions {
-  readonly clock: Clock;
-  readonly logger: ListenerLogger;
-  readonly events: Emitter<ListenerEvents>;
-  readonly dltStrategy: RetryableTopicOptions["dltStrategy"];
-}
 
 /**
  * The failure policy of a `dltHandler`. Retries with backoff until the handler throws a `Reject`,
  * or never with FAIL_ON_ERROR. The record stays in its topic either way. On a retry,
  * `record.failure` is still the original error, not the dltHandler's own.
  */
-export class DeadLetterRetries implements FailurePolicy {
-  readonly #options: DeadLetterRetriesOptions;
-
-  constructor(options: DeadLetterRetriesOptions) {
-    this.#options = options;
-  }
-
-  failed({ record, attempt }: Delivery, thrown: unknown): Verdict {
-    const { clock, logger, events, dltStrategy } = this.#options;
+export function deadLetterRetries(
+  { kafka, logger, events }: ListenerContext,
+  dltStrategy: RetryableTopicOptions["dltStrategy"],
+): FailurePolicy {
+  const failed = ({ record, attempt }: Delivery, thrown: unknown): Verdict => {
     const error = failureOf(thrown);
     const message = failureText(error, thrown);
     events.emit("failed", { record, attempt, error });
@@ -45,6 +32,7 @@ export class DeadLetterRetries implements FailurePolicy {
     const delayMs = holdDelayOf(thrown) ?? delayBefore(attempt + 1, BACKOFF);
     const text = `dltHandler failed for ${location} and will be retried in ${delayMs} ms. ${message}`;
     logger.summarized("error", `dltHandler retry after ${error.name}`, text, thrown);
-    return { retryAtMs: clock.monotonicMs() + delayMs };
-  }
+    return { retryAtMs: kafka.runtime.clock.monotonicMs() + delayMs };
+  };
+  return { failed };
 }

@@ -1,20 +1,16 @@
-import type { Kafka, ProducerRecord } from "@naru/client";
+import type { ProducerRecord } from "@naru/client";
 import { failureText } from "../failure-text.ts";
 import { withJitter } from "../backoff.ts";
 import type { Failure, RawRecord } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
-import type { Emitter, ListenerEvents } from "../events.ts";
 import { isHold } from "../hold-and-reject.ts";
-import type { ListenerLogger } from "../listener-logger.ts";
+import type { ListenerContext } from "../listener-context.ts";
 import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
 import { firstWrittenMs, headersOfCopy } from "./retry-headers.ts";
 import { route, type FailedAttempt } from "./routing.ts";
 import { topicChain, type RetryTopic, type TopicChain } from "./topic-chain.ts";
 
-export interface RetryTopicsOptions {
-  readonly kafka: Kafka;
-  readonly logger: ListenerLogger;
-  readonly events: Emitter<ListenerEvents>;
+export interface RetryTopicsOptions extends ListenerContext {
   /** The group of the source topic. The chain's groups append their topic's suffix to it. */
   readonly groupId: string;
   readonly retryableTopic: RetryableTopicOptions;

@@ -1,14 +1,13 @@
-import type { Kafka, Producer, ProducerRecord } from "@naru/client";
+import type { Producer, ProducerRecord } from "@naru/client";
 import { describeThrown, messageOf } from "@naru/runtime";
 import { clusterBehind, isTooLarge } from "@naru/client/parts";
 import type { Call, FailureOutcome, FailurePolicy } from "../attempts/attempts.ts";
 import type { Delivery, Failure } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
 import type { AttemptTransaction } from "../delivery/work-item.ts";
-import type { Emitter, ListenerEvents } from "../events.ts";
 import { failureText } from "../failure-text.ts";
 import { isReject, throwIfFailure } from "../hold-and-reject.ts";
-import type { ListenerLogger } from "../listener-logger.ts";
+import type { ListenerContext } from "../listener-context.ts";
 import { payloadOf, type PayloadOptions } from "./payload.ts";
 import { replyHeaders, errorHeaders, replyAddressOf, type ReplyAddress } from "./reply-headers.ts";
 
@@ -17,14 +16,6 @@ const GENERIC_ERROR = {
   name: "Error",
   message: "the request failed in the service that handles it. That service has logged the cause.",
 };
-
-interface ReplierOptions {
-  readonly kafka: Kafka;
-  readonly logger: ListenerLogger;
-  readonly events: Emitter<ListenerEvents>;
-  /** The failure policy for records without a reply address. */
-  readonly noReplyPolicy: FailurePolicy;
-}
 
 /** Limits how long an undeliverable reply blocks its partition. The requester has timed out. */
 const REPLY_TIMEOUT_MS = 10_000;
@@ -35,18 +26,15 @@ const REPLY_TIMEOUT_MS = 10_000;
  * sent.
  */
 export class Replier implements FailurePolicy {
-  readonly #kafka: Kafka;
-  readonly #logger: ListenerLogger;
-  readonly #events: Emitter<ListenerEvents>;
+  readonly #context: ListenerContext;
+  /** The failure policy for records without a reply address. */
   readonly #noReplyPolicy: FailurePolicy;
   /** The errors of replies that were too large. */
   readonly #sizeErrors = new WeakSet<object>();
   #producer: Producer | undefined;
 
-  constructor({ kafka, logger, events, noReplyPolicy }: ReplierOptions) {
-    this.#kafka = kafka;
-    this.#logger = logger;
-    this.#events = events;
+  constructor(context: ListenerContext, noReplyPolicy: FailurePolicy) {
+    this.#context = context;
     this.#noReplyPolicy = noReplyPolicy;
   }
 
@@ -75,7 +63,7 @@ export class Replier implements FailurePolicy {
     const { record, attempt } = delivery;
     const address = replyAddressOf(record.headers);
     if (address === undefined) return this.#noReplyPolicy.failed(delivery, thrown);
-    this.#events.emit("failed", { record, attempt, error: failureOf(thrown) });
+    this.#context.events.emit("failed", { record, attempt, error: failureOf(thrown) });
     const reply = { value: null, headers: errorHeaders(address, this.#errorFor(delivery, thrown)) };
     const error = await this.#send(delivery, address, { ...reply, key: record.key });
     if (isTooLarge(error)) await this.#send(delivery, address, reply);
@@ -91,7 +79,7 @@ export class Replier implements FailurePolicy {
     const text =
       `the request in ${record.topic}-${record.partition} at offset ${record.offset} failed, ` +
       `and its caller gets a generic error: ${failureText(failure, thrown)}`;
-    this.#logger.summarized("error", `request with ${failure.name}`, text, thrown);
+    this.#context.logger.summarized("error", `request with ${failure.name}`, text, thrown);
     return GENERIC_ERROR;
   }
 
@@ -102,11 +90,12 @@ export class Replier implements FailurePolicy {
     reply: Pick<ProducerRecord, "key" | "value" | "headers">,
     transaction?: AttemptTransaction,
   ): Promise<unknown> {
-    this.#producer ??= this.#kafka.producer({
+    const { kafka, logger } = this.#context;
+    this.#producer ??= kafka.producer({
       lingerMs: 0,
       maxBlockMs: REPLY_TIMEOUT_MS,
       deliveryTimeoutMs: REPLY_TIMEOUT_MS,
-      requestTimeoutMs: Math.min(clusterBehind(this.#kafka).requestTimeoutMs, REPLY_TIMEOUT_MS / 2),
+      requestTimeoutMs: Math.min(clusterBehind(kafka).requestTimeoutMs, REPLY_TIMEOUT_MS / 2),
     });
 
     try {
@@ -114,7 +103,7 @@ export class Replier implements FailurePolicy {
       return undefined;
     } catch (error) {
       const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
-      this.#logger.error(
+      logger.error(
         `listener: the reply to ${location} was not delivered to ${topic}. ${messageOf(error)}`,
       );
       return error;
