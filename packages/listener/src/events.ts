@@ -63,9 +63,7 @@ export class Emitter<Events extends object> {
   }
 
   on<Name extends keyof Events>(name: Name, callback: (event: Events[Name]) => void): void {
-    let all = this.#callbacks.get(name);
-    if (all === undefined) this.#callbacks.set(name, (all = new Set()));
-    all.add(callback);
+    this.#callbacks.getOrInsert(name, new Set()).add(callback);
   }
 
   off<Name extends keyof Events>(name: Name, callback: (event: Events[Name]) => void): void {

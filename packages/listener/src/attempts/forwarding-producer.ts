@@ -43,11 +43,9 @@ export class ForwardingProducer {
   }
 
   producer(compression?: CopyCompression): Producer {
-    const producer =
-      this.#producers.get(compression) ??
-      this.#kafka.producer({ acks: "all", ...forwardingProducerOptions(compression) });
-    this.#producers.set(compression, producer);
-    return producer;
+    return this.#producers.getOrInsertComputed(compression, () =>
+      this.#kafka.producer({ acks: "all", ...forwardingProducerOptions(compression) }),
+    );
   }
 
   /** Closes the producers. A later send creates new ones. */

@@ -49,12 +49,8 @@ export class RejectHint {
   }
 
   #count(delivery: Delivery, nowMs: number): Failures {
-    const failures = this.#failures.get(delivery) ?? {
-      firstMs: nowMs,
-      lastMs: nowMs,
-      besideSuccessCount: 0,
-    };
-    this.#failures.set(delivery, failures);
+    const initial = { firstMs: nowMs, lastMs: nowMs, besideSuccessCount: 0 };
+    const failures = this.#failures.getOrInsert(delivery, initial);
 
     // A few calls also succeed as an outage begins. If others fail too, a success must be recent.
     const failsAlone = this.#lastFailureMs === failures.lastMs;

@@ -34,19 +34,15 @@ export class DeadLetters implements AsyncIterable<DeadLetter> {
     filter: DeadLetterFilter & { readonly signal?: AbortSignal | undefined } = {},
   ): AsyncGenerator<DeadLetter> {
     const matcher = new FilterMatcher(filter);
-    const reader = new UnhandledReader(this.#kafka);
-    try {
-      for (const partition of await unhandledPartitions(this.#kafka, this.topic)) {
-        for await (const records of reader.read(partition, filter.signal)) {
-          for (const record of records) {
-            const letter = new DeadLetter(record);
-            if (matcher.accept(letter)) yield letter;
-            if (matcher.isLimitReached) return;
-          }
+    await using reader = new UnhandledReader(this.#kafka);
+    for (const partition of await unhandledPartitions(this.#kafka, this.topic)) {
+      for await (const records of reader.read(partition, filter.signal)) {
+        for (const record of records) {
+          const letter = new DeadLetter(record);
+          if (matcher.accept(letter)) yield letter;
+          if (matcher.isLimitReached) return;
         }
       }
-    } finally {
-      await reader.close();
     }
   }
 

@@ -41,13 +41,9 @@ export class Routes {
   of(letter: DeadLetter): Promise<Route> {
     const { topic, groupId } = letter.origin ?? {};
     const key = JSON.stringify([topic, groupId]);
-    let route = this.#routes.get(key);
-    if (route !== undefined) return route;
     // The key comes from untrusted headers, so the cache must be bounded.
-    if (this.#routes.size >= ROUTE_COUNT_MAX) this.#routes.clear();
-    route = this.#find(letter);
-    this.#routes.set(key, route);
-    return route;
+    if (!this.#routes.has(key) && this.#routes.size >= ROUTE_COUNT_MAX) this.#routes.clear();
+    return this.#routes.getOrInsertComputed(key, () => this.#find(letter));
   }
 
   async #find(letter: DeadLetter): Promise<Route> {

@@ -45,40 +45,32 @@ export async function settle(
   { dryRun = false, confirm, signal, ...filter }: SettleOptions,
   { onSelected, processBatch }: SettleCallbacks,
 ): Promise<number> {
-  const reader = new UnhandledReader(kafka);
-  try {
-    const partitions = await unhandledPartitions(kafka, topic);
-    const selections = await select(reader, partitions, { filter, signal, onSelected });
+  await using reader = new UnhandledReader(kafka);
+  const partitions = await unhandledPartitions(kafka, topic);
+  const selections = await select(reader, partitions, { filter, signal, onSelected });
 
-    const count = selections.reduce((sum, selection) => sum + selection.count, 0);
-    if (dryRun || count === 0) return count;
-    if (confirm !== undefined && !(await confirm(count))) return 0;
+  const count = selections.reduce((sum, selection) => sum + selection.count, 0);
+  if (dryRun || count === 0) return count;
+  if (confirm !== undefined && !(await confirm(count))) return 0;
 
-    const claim = await RedriveClaim.acquire(kafka, partitions);
-    try {
-      // Another process may have handled some of the dead letters since they were selected.
-      const currentPartitions = await unhandledPartitions(kafka, topic);
-      await claim.commit(currentPartitions.filter(({ hasCommittedOffset }) => !hasCommittedOffset));
+  await using claim = await RedriveClaim.acquire(kafka, partitions);
+  // Another process may have handled some of the dead letters since they were selected.
+  const currentPartitions = await unhandledPartitions(kafka, topic);
+  await claim.commit(currentPartitions.filter(({ hasCommittedOffset }) => !hasCommittedOffset));
 
-      const steps = selections.map((selection) => {
-        const partition = currentPartitions[selection.partition.partition]!;
-        if (selection.progressUpTo(Infinity, partition) === undefined)
-          throw tooScatteredError(selection);
-        return { selection, partition };
-      });
-      for (const step of steps) {
-        if (processBatch !== undefined)
-          await processSelection({ ...step, reader, claim, signal }, processBatch);
-        await commit(claim, step);
-      }
-    } finally {
-      await claim.release();
-    }
-
-    return count;
-  } finally {
-    await reader.close();
+  const steps = selections.map((selection) => {
+    const partition = currentPartitions[selection.partition.partition]!;
+    if (selection.progressUpTo(Infinity, partition) === undefined)
+      throw tooScatteredError(selection);
+    return { selection, partition };
+  });
+  for (const step of steps) {
+    if (processBatch !== undefined)
+      await processSelection({ ...step, reader, claim, signal }, processBatch);
+    await commit(claim, step);
   }
+
+  return count;
 }
 
 interface Step {

@@ -32,29 +32,25 @@ export async function summaryOf(kafka: Kafka, topic: string): Promise<DeadLetter
 
   const errors = new Map<string, number>();
   let [count, oldest, isExact] = [0, Infinity, true];
-  const reader = new UnhandledReader(kafka);
-  try {
-    for (const partition of partitions) {
-      const partitionLimit = Math.ceil(READ_COUNT_MAX / partitions.length);
-      let readCount = 0;
-      for await (const records of reader.read(partition)) {
-        for (const record of records) {
-          const name = new DeadLetter(record).failure?.name ?? UNKNOWN_ERROR;
-          errors.set(name, (errors.get(name) ?? 0) + 1);
-          oldest = Math.min(oldest, record.timestamp);
-        }
-        readCount += records.length;
-        if (readCount < partitionLimit) continue;
-
-        const unreadCount = countUnhandledFrom(records.at(-1)!.offset + 1, partition);
-        count += unreadCount;
-        isExact &&= unreadCount === 0;
-        break;
+  await using reader = new UnhandledReader(kafka);
+  for (const partition of partitions) {
+    const partitionLimit = Math.ceil(READ_COUNT_MAX / partitions.length);
+    let readCount = 0;
+    for await (const records of reader.read(partition)) {
+      for (const record of records) {
+        const name = new DeadLetter(record).failure?.name ?? UNKNOWN_ERROR;
+        errors.set(name, (errors.get(name) ?? 0) + 1);
+        oldest = Math.min(oldest, record.timestamp);
       }
-      count += readCount;
+      readCount += records.length;
+      if (readCount < partitionLimit) continue;
+
+      const unreadCount = countUnhandledFrom(records.at(-1)!.offset + 1, partition);
+      count += unreadCount;
+      isExact &&= unreadCount === 0;
+      break;
     }
-  } finally {
-    await reader.close();
+    count += readCount;
   }
 
   return {

@@ -10,7 +10,7 @@ export const BATCH_RECORDS_MAX = 500;
 const IDLE_MS = 10_000;
 
 /** Reads the unhandled dead letters, one partition at a time. */
-export class UnhandledReader {
+export class UnhandledReader implements AsyncDisposable {
   readonly #kafka: Kafka;
   readonly #consumer: Consumer;
 
@@ -66,7 +66,7 @@ export class UnhandledReader {
     }
   }
 
-  close(): Promise<void> {
+  [Symbol.asyncDispose](): Promise<void> {
     return this.#consumer.close();
   }
 }

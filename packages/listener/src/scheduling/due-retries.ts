@@ -27,9 +27,7 @@ export class DueRetries {
   }
 
   add(delivery: Delivery, worker: PartitionWorker): void {
-    const queue = this.#waiting.get(worker) ?? new Fifo();
-    queue.push(delivery);
-    this.#waiting.set(worker, queue);
+    this.#waiting.getOrInsertComputed(worker, () => new Fifo()).push(delivery);
   }
 
   onAttemptEnded(work: Work, isDone: boolean): void {

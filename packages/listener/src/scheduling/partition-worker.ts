@@ -74,8 +74,8 @@ export class PartitionWorker implements TopicPartition {
   #inProgress = 0;
   #lastQueuedMs = 0;
   #isClosed = false;
-  /** Callers of `close` that wait for the deliveries in progress. */
-  #closeWaiters: (() => void)[] = [];
+  /** Set if `close` waits for deliveries in progress. A closed worker starts no others. */
+  #drained: PromiseWithResolvers<void> | undefined;
 
   constructor(
     { topic, partition }: TopicPartition,
@@ -322,9 +322,7 @@ export class PartitionWorker implements TopicPartition {
     for (const delivery of this.unprocessed()) delivery.retryTimer?.cancel();
 
     if (this.#inProgress === 0) return Promise.resolve();
-    return new Promise((resolve) => {
-      this.#closeWaiters.push(resolve);
-    });
+    return (this.#drained ??= Promise.withResolvers()).promise;
   }
 
   /** Stops waiting for the deliveries in progress and returns them. They stay unprocessed. */
@@ -403,10 +401,7 @@ export class PartitionWorker implements TopicPartition {
     assert(delivery.isInProgress, "each call of a delivery has one outcome");
     delivery.isInProgress = false;
     this.#inProgress -= 1;
-    if (this.#inProgress > 0 || this.#closeWaiters.length === 0) return;
-
-    for (const resolve of this.#closeWaiters) resolve();
-    this.#closeWaiters = [];
+    if (this.#inProgress === 0) this.#drained?.resolve();
   }
 
   /** Returns the heap whose delivery starts next, which normally has the lowest offset. */

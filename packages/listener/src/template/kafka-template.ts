@@ -159,11 +159,8 @@ export class KafkaTemplate {
     return {
       send: (recordOrTopic: RecordOrTopic, ...args: readonly unknown[]) =>
         this.#send(recordOrTopic, args, transaction),
-      sendDefault: (...args: readonly unknown[]) => {
-        const send = async (): Promise<RecordMetadata> =>
-          this.#send(this.#defaultTopic, args, transaction);
-        return transaction.include(send());
-      },
+      sendDefault: (...args: readonly unknown[]) =>
+        transaction.include(Promise.try(() => this.#send(this.#defaultTopic, args, transaction))),
     };
   }
 

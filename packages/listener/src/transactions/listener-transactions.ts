@@ -61,8 +61,7 @@ export class ListenerTransactions {
 
   /** Begins a transaction on an idle or new producer. Rejects if that fails. */
   async begin(compression?: CopyCompression): Promise<HandlerTransaction> {
-    const idle = this.#idle.get(compression) ?? [];
-    this.#idle.set(compression, idle);
+    const idle = this.#idle.getOrInsert(compression, []);
 
     const reused = idle.pop();
     if (reused !== undefined) {
