@@ -1,14 +1,9 @@
 import type { Kafka } from "@naru/client";
-import {
-  createRecordProcessor,
-  usingAttempts,
-  type Call,
-  type FailurePolicy,
-} from "./attempts/attempts.ts";
+import { createRecordProcessor, type Call, type FailurePolicy } from "./attempts/attempts.ts";
 import { BatchFailures } from "./attempts/batch-failures.ts";
+import { countingAttempts } from "./attempts/counting-attempts.ts";
 import type { RecordsCall } from "./attempts/failed-records.ts";
 import { ForwardingWriter } from "./attempts/forwarding-writer.ts";
-import { withSerdeOutages } from "./attempts/serde-outages.ts";
 import { createBatchProcessor, createRunningBatchProcessor } from "./batches/batch-attempts.ts";
 import type { PlainProcess, ProcessBatch } from "./delivery/outcome.ts";
 import { throwIfFailure } from "./hold-and-reject.ts";
@@ -57,7 +52,7 @@ export class RecordProcessing {
     const { transactions } = this;
     if (transactions === undefined) return this.createNonTransactional(spec);
 
-    const { call: handle, policy } = this.#withAttempts(spec);
+    const { call: handle, policy } = countingAttempts(spec, this.#kafka, this.#logger);
     const call = spec.isBatch ? (handle as RecordsCall) : asRecordsCall(handle);
     const { process } = new TransactionalAttempts({
       kafka: this.#kafka,
@@ -74,7 +69,7 @@ export class RecordProcessing {
     process: PlainProcess;
     processBatch?: ProcessBatch;
   } {
-    const { call, policy } = this.#withAttempts(spec);
+    const { call, policy } = countingAttempts(spec, this.#kafka, this.#logger);
     const forwarder = this.#forwarder;
     if (!spec.isBatch) return { process: createRecordProcessor(call, policy, forwarder) };
 
@@ -92,11 +87,6 @@ export class RecordProcessing {
   /** Call it after all containers have closed. The instance can be used again. */
   async close(): Promise<void> {
     await Promise.all([this.#forwarder.close(), this.transactions?.close()]);
-  }
-
-  /** Makes every failure of a record use an attempt, except in a serde outage. */
-  #withAttempts({ call, policy }: HandlerSpec): Pick<HandlerSpec, "call" | "policy"> {
-    return withSerdeOutages({ call, policy: usingAttempts(policy) }, this.#kafka, this.#logger);
   }
 
   #batchFailures(policy: FailurePolicy): BatchFailures {

@@ -20,17 +20,6 @@ export interface FailurePolicy {
   readonly backoffAfter?: ((attempt: number) => number) | undefined;
 }
 
-/** Wraps a policy so that each failure that reaches it uses one of the record's attempts. */
-export function usingAttempts(policy: FailurePolicy): FailurePolicy {
-  return {
-    failed(delivery, thrown) {
-      delivery.useAttempt();
-      return policy.failed(delivery, thrown);
-    },
-    backoffAfter: policy.backoffAfter,
-  };
-}
-
 /** Processes a delivery: makes one attempt, and applies the failure policy if it fails. */
 export function createRecordProcessor(
   call: Call,

@@ -2,12 +2,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { SerdeUnavailableError } from "../hold-and-reject.ts";
 import { deliveryOf, ListenerScene, recordOf } from "../listener-scene.fixture.ts";
-import { withSerdeOutages } from "./serde-outages.ts";
+import { countingAttempts } from "./counting-attempts.ts";
 
 test("a second outage is logged, although the record of the first was revoked", () =>
   ListenerScene.run(async (scene) => {
     const handling = { call() {}, policy: { failed: () => assert.fail("an attempt was used") } };
-    const { policy } = withSerdeOutages(handling, scene.kafka(), scene.logger);
+    const { policy } = countingAttempts(handling, scene.kafka(), scene.logger);
     const cause = Object.assign(new Error("503"), { retriable: true });
 
     const logCounts: number[] = [];

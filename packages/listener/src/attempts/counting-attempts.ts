@@ -17,10 +17,10 @@ interface CallAndPolicy {
 }
 
 /**
- * Retries a record in place while its serde is unavailable. These attempts do not count, because
- * a registry outage would otherwise move valid records to the dead-letter topic.
+ * Makes each failure use one of the record's attempts, except while its serde is unavailable. The
+ * record is then retried in place, so that a registry outage does not dead-letter valid records.
  */
-export function withSerdeOutages(
+export function countingAttempts(
   { call, policy }: CallAndPolicy,
   { runtime }: Kafka,
   logger: Logger,
@@ -31,7 +31,11 @@ export function withSerdeOutages(
   let lastFailedMs = 0;
 
   const failed: FailurePolicy["failed"] = (delivery, thrown) => {
-    if (!isOutage(thrown)) return policy.failed(delivery, thrown);
+    if (!isOutage(thrown)) {
+      delivery.useAttempt();
+      return policy.failed(delivery, thrown);
+    }
+
     const nowMs = runtime.clock.monotonicMs();
     if (nowMs - lastFailedMs > OUTAGE_GAP_MS) outages.abandon(OUTAGE_SUBJECT);
     outages.failed(
