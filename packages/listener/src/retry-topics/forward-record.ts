@@ -32,9 +32,9 @@ export class ForwardRecord implements FailurePolicy {
       return this.#holdInPlace(delivery, heldMs);
     }
 
-    if (decision.copy !== undefined) return copyOf(this.#topics, decision, thrown);
+    if (decision.copy !== undefined) return copyOf(this.#topics, decision);
 
-    this.#topics.report(decision, thrown);
+    this.#topics.report(decision);
     return "done";
   }
 
@@ -47,13 +47,9 @@ export class ForwardRecord implements FailurePolicy {
 }
 
 /** Returns the copy of a decision that has one. Writing it reports the decision. */
-export function copyOf(
-  topics: RetryTopics,
-  decision: RoutingDecision,
-  thrown: unknown,
-): ForwardedCopy {
+export function copyOf(topics: RetryTopics, decision: RoutingDecision): ForwardedCopy {
   const record = decision.copy!;
-  return { record, smaller: smallerForms(record), written: () => topics.report(decision, thrown) };
+  return { record, smaller: smallerForms(record), written: () => topics.report(decision) };
 }
 
 /** Returns smaller fallbacks: compressed, then without diagnostic headers. User data is kept. */

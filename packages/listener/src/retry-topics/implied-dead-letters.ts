@@ -63,7 +63,7 @@ export class ImpliedDeadLetters implements FailurePolicy {
     let lastText: string | undefined;
     const report = (problem: Problem): void => {
       delivery.stopReason = problem.isTemporary ? undefined : problem.text;
-      if (problem.text !== lastText) this.#log(decision, thrown, problem);
+      if (problem.text !== lastText) this.#log(decision, problem);
       lastText = problem.text;
     };
 
@@ -71,7 +71,7 @@ export class ImpliedDeadLetters implements FailurePolicy {
       const creation = this.#creationOf(record.topic, topic);
       const problem = await creation.result;
       // The partition of the copy depends on the topic's partition count.
-      if (problem === undefined) return { ...copyOf(this.#topics, decide(), thrown), failed };
+      if (problem === undefined) return { ...copyOf(this.#topics, decide()), failed };
 
       report(problem);
       return { retryAtMs: creation.retryAtMs };
@@ -85,7 +85,7 @@ export class ImpliedDeadLetters implements FailurePolicy {
       return { ...copy, prepare };
     };
 
-    const copy = copyOf(this.#topics, decision, thrown);
+    const copy = copyOf(this.#topics, decision);
     return partitionCounts.has(topic) ? { ...copy, failed } : { ...copy, prepare };
   }
 
@@ -148,7 +148,7 @@ export class ImpliedDeadLetters implements FailurePolicy {
     );
   }
 
-  #log({ record, attempt, failure }: RoutingDecision, thrown: unknown, problem: Problem): void {
+  #log({ record, attempt, thrown, failure }: RoutingDecision, problem: Problem): void {
     const text =
       `${record.topic}-${record.partition} at offset ${record.offset} failed on attempt ` +
       `${attempt}: ${failureText(failure, thrown)}\nThe record stays unfinished, because ${problem.text}`;

@@ -19,6 +19,7 @@ export interface RetryTopicsOptions extends ListenerContext {
 /** The routing decision for a failed record. */
 export interface RoutingDecision {
   readonly record: RawRecord;
+  readonly thrown: unknown;
   readonly failure: Failure;
   /** The number of the failed attempt. */
   readonly attempt: number;
@@ -56,9 +57,8 @@ export class RetryTopics {
       next.kind === "retry"
         ? withJitter(next.topic.delayMs, retryableTopic.backoff ?? {}, random)
         : 0;
-    const isDead = next.kind === "dead";
-    if (next.topic === undefined)
-      return { record, failure, attempt, isDead, delayMs, copy: undefined };
+    const decision = { record, thrown, failure, attempt, isDead: next.kind === "dead", delayMs };
+    if (next.topic === undefined) return { ...decision, copy: undefined };
 
     const topic = sourceOf(record.topic, from) + next.topic.suffix;
     const headers = headersOfCopy(record, {
@@ -71,15 +71,11 @@ export class RetryTopics {
     });
     const partition = this.#targetPartition(topic, record.partition);
     const { key, value } = record.raw;
-    const copy = { topic, partition, key, value, headers };
-    return { record, failure, attempt, isDead, delayMs, copy };
+    return { ...decision, copy: { topic, partition, key, value, headers } };
   }
 
   /** Logs the outcome and emits its event. Called after the copy is written. */
-  report(
-    { record, failure, attempt, isDead, delayMs, copy }: RoutingDecision,
-    thrown: unknown,
-  ): void {
+  report({ record, thrown, failure, attempt, isDead, delayMs, copy }: RoutingDecision): void {
     const { events, logger } = this.options;
     const level = isDead ? "error" : isHold(thrown) ? "info" : "warn";
     const action = isDead
