@@ -1,7 +1,5 @@
 // How the log describes a value that a handler has thrown.
 import { TimeoutError } from "@naru/protocol";
-import { reasonOf } from "@naru/runtime";
-import type { Failure } from "./delivery/delivery.ts";
 import { isHold, isReject } from "./hold-and-reject.ts";
 
 const handlerTimeouts = new WeakSet<object>();
@@ -11,11 +9,6 @@ export function handlerTimeoutError(timeoutMs: number): Error {
   const error = new TimeoutError(`the handler timed out after ${timeoutMs} ms (handlerTimeoutMs).`);
   handlerTimeouts.add(error);
   return error;
-}
-
-/** Returns the failure's message with its causes. */
-export function failureText({ message }: Failure, thrown: unknown): string {
-  return reasonOf(thrown, message);
 }
 
 /** Returns whether an error may be a bug in the application, which a stack trace would locate. */

@@ -1,4 +1,4 @@
-import type { Clock } from "@naru/runtime";
+import { reasonOf, type Clock } from "@naru/runtime";
 import { BatchHistory } from "../delivery/batch-history.ts";
 import { recordsOf, splitAt, splitByRecord, type Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
@@ -8,7 +8,6 @@ import { holdDelayOf, isHold, isSerdeUnavailable } from "../hold-and-reject.ts";
 import type { ListenerLogger } from "../listener-logger.ts";
 import type { FailureOutcome, FailurePolicy } from "./attempts.ts";
 import type { FailedRecord, RecordsCall } from "./failed-records.ts";
-import { failureText } from "../failure-text.ts";
 
 export interface BatchFailuresOptions {
   readonly clock: Clock;
@@ -119,7 +118,7 @@ export class BatchFailures {
     const failure = failureOf(thrown);
     const text =
       `a batch of ${recordsOf(batch).length} records of ${batch.record.topic} failed, and will ` +
-      `be retried ${how}: ${failureText(failure, thrown)}`;
+      `be retried ${how}: ${reasonOf(thrown, failure.message)}`;
     this.#options.logger.summarized("warn", `batch retry after ${failure.name}`, text, thrown);
   }
 }

@@ -1,3 +1,4 @@
+import { reasonOf } from "@naru/runtime";
 import { delayBefore, withJitter, type Backoff } from "../backoff.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
@@ -6,7 +7,6 @@ import { holdDelayOf, isHold, isReject } from "../hold-and-reject.ts";
 import type { ListenerContext } from "../listener-context.ts";
 import type { RetryOptions } from "../listener-options.ts";
 import type { FailureOutcome, FailurePolicy } from "./attempts.ts";
-import { failureText } from "../failure-text.ts";
 import type { RejectHint } from "./reject-hint.ts";
 
 const DEFAULT_BACKOFF: Backoff = { delay: 100, multiplier: 2, maxDelay: 30_000 };
@@ -46,7 +46,7 @@ export class RetryInPlace implements FailurePolicy {
     const { kafka, logger, events, rejectHint } = this.#options;
     const { record, attempt } = delivery;
     const error = failureOf(thrown);
-    const message = failureText(error, thrown);
+    const message = reasonOf(thrown, error.message);
 
     delivery.failure = error;
     events.emit("failed", { record, attempt, error });

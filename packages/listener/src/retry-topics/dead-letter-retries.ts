@@ -1,5 +1,5 @@
+import { reasonOf } from "@naru/runtime";
 import type { FailurePolicy } from "../attempts/attempts.ts";
-import { failureText } from "../failure-text.ts";
 import { delayBefore } from "../backoff.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
@@ -21,7 +21,7 @@ export function deadLetterRetries(
 ): FailurePolicy {
   const failed = ({ record, attempt }: Delivery, thrown: unknown): Verdict => {
     const error = failureOf(thrown);
-    const message = failureText(error, thrown);
+    const message = reasonOf(thrown, error.message);
     events.emit("failed", { record, attempt, error });
     const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
     if (dltStrategy === "FAIL_ON_ERROR" || isReject(thrown)) {

@@ -1,11 +1,10 @@
 import type { PartialFailureError } from "@naru/client";
 import { isTooLarge } from "@naru/client/parts";
-import { isErrorNamed, isMarkedRetriable, messageOf } from "@naru/runtime";
+import { isErrorNamed, isMarkedRetriable, messageOf, reasonOf } from "@naru/runtime";
 import type { FailurePolicy } from "../attempts/attempts.ts";
 import { hasCode } from "../attempts/forwarding-producer.ts";
 import type { Delivery, ForwardedCopy } from "../delivery/delivery.ts";
 import type { Retry } from "../delivery/outcome.ts";
-import { failureText } from "../failure-text.ts";
 import { copyOf } from "./forward-record.ts";
 import { prepareTopics } from "./prepare-topics.ts";
 import { RetryTopics, type RetryTopicsOptions, type RoutingDecision } from "./retry-topics.ts";
@@ -151,7 +150,7 @@ export class ImpliedDeadLetters implements FailurePolicy {
   #log({ record, attempt, thrown, failure }: RoutingDecision, problem: Problem): void {
     const text =
       `${record.topic}-${record.partition} at offset ${record.offset} failed on attempt ` +
-      `${attempt}: ${failureText(failure, thrown)}\nThe record stays unfinished, because ${problem.text}`;
+      `${attempt}: ${reasonOf(thrown, failure.message)}\nThe record stays unfinished, because ${problem.text}`;
     this.#options.logger.summarized("error", "missing dead-letter topic", text, thrown);
   }
 }

@@ -1,5 +1,5 @@
 import type { ProducerRecord } from "@naru/client";
-import { failureText } from "../failure-text.ts";
+import { reasonOf } from "@naru/runtime";
 import { withJitter } from "../backoff.ts";
 import type { Failure, RawRecord } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
@@ -84,7 +84,7 @@ export class RetryTopics {
         : `was sent to dead-letter topic ${copy.topic}`
       : `will be retried in ${delayMs} ms from ${copy?.topic}`;
     const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
-    const reason = failureText(failure, thrown);
+    const reason = reasonOf(thrown, failure.message);
     const text = `${location} failed on attempt ${attempt} and ${action}. ${reason}`;
     if (isDead) logger.failed(level, text, thrown);
     else logger.summarized(level, `retry after ${failure.name}`, text, thrown);

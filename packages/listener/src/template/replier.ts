@@ -1,11 +1,10 @@
 import type { Producer, ProducerRecord } from "@naru/client";
-import { describeThrown, messageOf } from "@naru/runtime";
+import { describeThrown, messageOf, reasonOf } from "@naru/runtime";
 import { clusterBehind, isTooLarge } from "@naru/client/parts";
 import type { Call, FailureOutcome, FailurePolicy } from "../attempts/attempts.ts";
 import type { Delivery, Failure } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
 import type { AttemptTransaction } from "../delivery/work-item.ts";
-import { failureText } from "../failure-text.ts";
 import { isReject, throwIfFailure } from "../hold-and-reject.ts";
 import type { ListenerContext } from "../listener-context.ts";
 import { payloadOf, type PayloadOptions } from "./payload.ts";
@@ -78,7 +77,7 @@ export class Replier implements FailurePolicy {
     const failure = failureOf(thrown);
     const text =
       `the request in ${record.topic}-${record.partition} at offset ${record.offset} failed, ` +
-      `and its caller gets a generic error: ${failureText(failure, thrown)}`;
+      `and its caller gets a generic error: ${reasonOf(thrown, failure.message)}`;
     this.#context.logger.summarized("error", `request with ${failure.name}`, text, thrown);
     return GENERIC_ERROR;
   }

@@ -7,7 +7,7 @@ import type {
   Transaction,
 } from "@naru/client";
 import { OutageLog } from "@naru/client/parts";
-import { isErrorNamed, messageOf, toError, type Logger } from "@naru/runtime";
+import { isErrorNamed, isMarkedRetriable, messageOf, toError, type Logger } from "@naru/runtime";
 
 /** A registered symbol, because the template may come from another copy of this package. */
 const TRANSACTION = Symbol.for("naru.listener.transaction");
@@ -85,10 +85,10 @@ export class HandlerTransaction implements AsyncDisposable {
     const { error } = this.#options.transaction;
     const failure = this.#failure;
     if (failure === undefined || error === undefined) return failure;
-    if (isMarked(error, "fatal")) return undefined;
+    if (isFatal(error)) return undefined;
     // A failed transaction rejects all later sends with its own error, which is not their fault.
-    const isCause = isMarked(failure, "retriable") && !isErrorNamed(failure, "TransactionError");
-    return isCause || !isMarked(error, "retriable") ? failure : undefined;
+    const isCause = isMarkedRetriable(failure) && !isErrorNamed(failure, "TransactionError");
+    return isCause || !isMarkedRetriable(error) ? failure : undefined;
   }
 
   /**
@@ -160,6 +160,6 @@ export class HandlerTransaction implements AsyncDisposable {
   }
 }
 
-function isMarked(error: Error | undefined, mark: "retriable" | "fatal"): boolean {
-  return (error as { readonly [mark: string]: unknown } | undefined)?.[mark] === true;
+export function isFatal(error: unknown): boolean {
+  return (error as { readonly fatal?: boolean } | undefined)?.fatal === true;
 }

@@ -1,9 +1,9 @@
 import type { GroupMetadata, Kafka, OffsetToCommit, Producer } from "@naru/client";
 import { clusterBehind, type CopyCompression } from "@naru/client/parts";
 import { apis, ClosedError, ProtocolError } from "@naru/protocol";
-import type { Logger } from "@naru/runtime";
+import { isMarkedRetriable, type Logger } from "@naru/runtime";
 import { forwardingProducerOptions } from "../attempts/forwarding-producer.ts";
-import { HandlerTransaction } from "./handler-transaction.ts";
+import { HandlerTransaction, isFatal } from "./handler-transaction.ts";
 
 export interface ListenerTransactionsOptions {
   readonly kafka: Kafka;
@@ -55,7 +55,7 @@ export class ListenerTransactions {
       await using _transaction = await this.begin();
       await this.#checkBrokerVersion();
     } catch (error) {
-      if ((error as { readonly retriable?: boolean }).retriable !== true) throw error;
+      if (!isMarkedRetriable(error)) throw error;
     }
   }
 
@@ -202,8 +202,4 @@ export class ListenerTransactions {
   #discard({ producer }: PooledProducer): void {
     if (this.#producers.delete(producer)) void producer.close({ timeoutMs: 0 });
   }
-}
-
-function isFatal(error: unknown): boolean {
-  return (error as { readonly fatal?: boolean } | undefined)?.fatal === true;
 }
