@@ -301,7 +301,7 @@ export class Listener {
     const { clock } = this.#kafka.runtime;
 
     const limited = withHandlerTimeout(call, { clock, logger: this.#logger, timeoutMs, isOrdered });
-    const traced = withTracing(limited, { observationEnabled, groupOf: this.#groupOf }, clock);
+    const traced = withTracing(limited, { clock, observationEnabled, groupOf: this.#groupOf });
     return this.#monitor.trackCalls(this.#scope.wrap(traced));
   }
 
@@ -340,32 +340,19 @@ export class Listener {
     container: Omit<ContainerOptions, "process">,
     handlerSpec: HandlerSpec,
   ): ListenerContainer | ShareContainer {
-    const {
-      groupType,
-      groupId = "",
-      retryableTopic,
-      deadLetterTopic,
-      stuckAfterMs,
-    } = this.settings;
+    const { groupType, groupId = "", stuckAfterMs } = this.settings;
     if (groupType !== "share")
       return new ListenerContainer({ ...container, ...this.#processing.create(handlerSpec) });
 
+    const { retryableTopic, deadLetterTopic } = this.settings;
     const hasDeadLetters =
       retryableTopic === undefined
         ? deadLetterTopic !== false
         : retryableTopic.dltStrategy !== "NO_DLT";
     const limits = new GroupLimits(this.#kafka, groupId, { hasDeadLetters });
     const call = hasDeadLetters ? limits.rejectOnLastDelivery(handlerSpec.call) : handlerSpec.call;
-    return new ShareContainer({
-      ...container,
-      limits,
-      stuckAfterMs,
-      process: this.#processing.createNonTransactional({
-        call,
-        isBatch: handlerSpec.isBatch,
-        policy: handlerSpec.policy,
-      }).process,
-    });
+    const { process } = this.#processing.createNonTransactional({ ...handlerSpec, call });
+    return new ShareContainer({ ...container, limits, stuckAfterMs, process });
   }
 
   get #containers(): readonly Container[] {

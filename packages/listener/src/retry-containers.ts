@@ -1,6 +1,5 @@
 import type { Call, FailurePolicy } from "./attempts/attempts.ts";
 import { createHandlerCall, type AnyHandler } from "./attempts/handler-call.ts";
-import type { ListenerOptions } from "./listener-options.ts";
 import type { ContainerOptions } from "./membership/container-options.ts";
 import { ListenerContainer, type Container } from "./membership/listener-container.ts";
 import type { RecordProcessing } from "./record-processing.ts";
@@ -36,14 +35,10 @@ export class RetryContainers {
   readonly retries: readonly ListenerContainer[];
   /** One per dead-letter topic. Empty without a `dltHandler`. */
   readonly deadLetters: readonly ListenerContainer[];
-  readonly #container: RetryContainersOptions["container"];
-  readonly #options: ListenerOptions;
-  readonly #instrument: RetryContainersOptions["instrument"];
+  readonly #options: RetryContainersOptions;
   readonly #sources: readonly string[];
   readonly #groupId: string;
   readonly #topics: RetryTopics;
-  readonly #processing: RecordProcessing;
-  readonly #call: Call;
   /** The containers that drain retry topics of an earlier backoff, by topic name. */
   readonly #obsoleteContainers = new Map<string, ListenerContainer>();
   /** The group of each topic that a container consumes. */
@@ -51,19 +46,16 @@ export class RetryContainers {
   /** Groups whose starting offsets `prepare` could not commit, because they have members. */
   #uncommittedGroups: readonly GroupTopics[] = [];
 
-  constructor({ container, settings, call, instrument, processing }: RetryContainersOptions) {
+  constructor(options: RetryContainersOptions) {
+    const { container, settings } = options;
     const { kafka, logger, events } = container;
     const { dltHandler, groupId = "" } = settings;
     const retryableTopic = chainOptionsOf(settings)!;
 
-    this.#container = container;
-    this.#options = settings;
-    this.#instrument = instrument;
+    this.#options = options;
     this.#sources = settings.topics.names;
     this.#groupId = groupId;
     this.#topics = new RetryTopics({ kafka, logger, events, groupId, retryableTopic });
-    this.#processing = processing;
-    this.#call = call;
 
     this.policy = new ForwardRecord(this.#topics, undefined);
     this.retries = this.#topics.chain.retries.map((topic) =>
@@ -83,8 +75,9 @@ export class RetryContainers {
 
   /** Creates missing topics, and commits the starting offsets of the chain's groups. */
   async prepare(): Promise<void> {
-    const { kafka, name: listener, consumer } = this.#container;
-    const { retryableTopic: { numPartitions, replicationFactor } = {}, dltHandler } = this.#options;
+    const { kafka, name: listener, consumer } = this.#options.container;
+    const { retryableTopic, dltHandler } = this.#options.settings;
+    const { numPartitions, replicationFactor } = retryableTopic ?? {};
     const options = this.#topics.options.retryableTopic;
     const { retries, deadLetters } = this.#topics.chain;
     const sources = this.#sources;
@@ -124,7 +117,7 @@ export class RetryContainers {
 
   /** Adds a container for each retry topic of an earlier backoff that needs draining. */
   async addObsoleteTopics(onAdded: (container: ListenerContainer) => void): Promise<void> {
-    const { kafka, name: listener } = this.#container;
+    const { kafka, name: listener } = this.#options.container;
     const { chain } = this.#topics;
     const search = { kafka, groupId: this.#groupId, sources: this.#sources, chain };
 
@@ -143,14 +136,14 @@ export class RetryContainers {
 
   /** Starts the chain, then starts the source once no forwarded record can be skipped. */
   async start(source: Container, isStopped: () => boolean): Promise<void> {
-    const startsDltHandler = this.#options.retryableTopic?.autoStartDltHandler !== false;
+    const startsDltHandler = this.#options.settings.retryableTopic?.autoStartDltHandler !== false;
     const containers = startsDltHandler
       ? this.all
       : [...this.retries, ...this.#obsoleteContainers.values()];
     const started = Promise.all(containers.map((each) => each.start()));
 
     if (this.#uncommittedGroups.length > 0) {
-      const { kafka } = this.#container;
+      const { kafka } = this.#options.container;
       await started;
       await Promise.all(
         this.#uncommittedGroups.map((each) => awaitPositions(kafka, each, isStopped)),
@@ -166,36 +159,34 @@ export class RetryContainers {
   }
 
   #createRetryContainer(topic: RetryTopic, sources: readonly string[]): ListenerContainer {
-    const { kafka, ordering, isBatch } = this.#container;
+    const { container, call, processing } = this.#options;
+    const { kafka, ordering, isBatch } = container;
     const policy = new ForwardRecord(this.#topics, topic);
     const process = retryTopicProcessor({
       clock: kafka.runtime.clock,
       groupId: this.#groupId,
       suffix: topic.suffix,
       delayMs: topic.delayMs,
-      process: this.#processing.create({ call: this.#call, isBatch, policy }).process,
+      process: processing.create({ call, isBatch, policy }).process,
     });
     return this.#createContainer(topic.suffix, sources, ordering, process);
   }
 
   #createDeadLetterContainers(handler: AnyHandler): ListenerContainer[] {
-    const policy = deadLetterRetries(this.#container, this.#options.retryableTopic?.dltStrategy);
+    const { container, settings, instrument, processing } = this.#options;
+    const policy = deadLetterRetries(container, settings.retryableTopic?.dltStrategy);
 
     // No serdes are used, because the record may have been dead-lettered for failing to
     // deserialize.
-    const call = this.#instrument(createHandlerCall({ handler, topics: new Map() }));
-    const { process } = this.#processing.create({ call, isBatch: false, policy });
+    const call = instrument(createHandlerCall({ handler, topics: new Map() }));
+    const processors = processing.create({ call, isBatch: false, policy });
+    const process = deadLetterProcessor(this.#groupId, processors.process);
 
     // Dead letters are unordered, so that a failing one blocks no others. Transactions require
     // partition ordering.
-    const ordering = this.#processing.transactions === undefined ? "none" : "partition";
+    const ordering = processing.transactions === undefined ? "none" : "partition";
     return this.#topics.chain.deadLetters.map(({ suffix }) =>
-      this.#createContainer(
-        suffix,
-        this.#sources,
-        ordering,
-        deadLetterProcessor(this.#groupId, process),
-      ),
+      this.#createContainer(suffix, this.#sources, ordering, process),
     );
   }
 
@@ -205,7 +196,7 @@ export class RetryContainers {
     ordering: ContainerOptions["ordering"],
     process: ContainerOptions["process"],
   ): ListenerContainer {
-    const container = this.#container;
+    const { container, settings } = this.#options;
     const { retries, deadLetters } = this.#topics.chain;
     const count = Math.max(1, retries.length + deadLetters.length);
     for (const source of sources) this.#groups.set(source + suffix, this.#groupId + suffix);
@@ -220,7 +211,7 @@ export class RetryContainers {
         // A partition without a committed offset may already hold copies for this group.
         autoOffsetReset: "earliest",
       },
-      concurrency: this.#options.retryableTopic?.concurrency ?? container.concurrency,
+      concurrency: settings.retryableTopic?.concurrency ?? container.concurrency,
       isBatch: false,
       topicBatches: undefined,
       // Records wait here for their delay, so a full queue does not mean that other keys could run.

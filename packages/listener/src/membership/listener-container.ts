@@ -17,17 +17,9 @@ export type PartitionState = Pick<
   Partial<Pick<PartitionWorker, "isClosed" | "stoppedBy" | "fetchError">>;
 
 /** The source of a listener's records: a consumer group or a share group. */
-export interface Container extends Pick<
+export interface Container extends Omit<
   ListenerContainer,
-  | "start"
-  | "pause"
-  | "resume"
-  | "unprocessed"
-  | "load"
-  | "lag"
-  | "close"
-  | "failure"
-  | "onTimedPauseEnded"
+  "copyPausesOf" | "lease" | "workers" | "hasLostSession"
 > {
   readonly workers: Iterable<PartitionState>;
   readonly hasLostSession?: boolean;

@@ -11,21 +11,21 @@ import {
   type OpenTelemetry,
 } from "./open-telemetry.ts";
 
-interface Settings {
+interface TracingOptions {
+  readonly clock: Clock;
   readonly observationEnabled: boolean;
   /** Returns the group that consumes a topic. Each retry topic has its own. */
   readonly groupOf: (topic: string) => string | undefined;
 }
 
 /** Wraps a handler call in a span, if OpenTelemetry is set up when the first record arrives. */
-export function withTracing(call: Call, settings: Settings, clock: Clock): Call {
-  if (!settings.observationEnabled) return call;
+export function withTracing(call: Call, options: TracingOptions): Call {
+  if (!options.observationEnabled) return call;
   let resolvedCall: Call | undefined;
   return (work) => {
     if (resolvedCall === undefined) {
       const telemetry = openTelemetry();
-      resolvedCall =
-        telemetry === undefined ? call : withSpans(call, telemetry, { settings, clock });
+      resolvedCall = telemetry === undefined ? call : withSpans(call, telemetry, options);
     }
     return resolvedCall(work);
   };
@@ -35,11 +35,7 @@ export function withTracing(call: Call, settings: Settings, clock: Clock): Call 
  * The span's parent is the producer's span, so one trace follows a record through all retry topics.
  * A batch's span has only links.
  */
-function withSpans(
-  call: Call,
-  telemetry: OpenTelemetry,
-  { settings, clock }: { readonly settings: Settings; readonly clock: Clock },
-): Call {
+function withSpans(call: Call, telemetry: OpenTelemetry, { clock, groupOf }: TracingOptions): Call {
   const { api, tracer, meter } = telemetry;
   const { propagation, trace, ROOT_CONTEXT, SpanKind, SpanStatusCode } = api;
   const duration = meter.createHistogram("messaging.process.duration", durationOptions);
@@ -50,7 +46,7 @@ function withSpans(
   return (work) => {
     const records = recordsOf(work);
     const { topic, partition } = work.record;
-    const groupId = settings.groupOf(topic);
+    const groupId = groupOf(topic);
     const attributes: Attributes = {
       ...messagingAttributes("process", topic),
       ...(groupId === undefined ? {} : { "messaging.consumer.group.name": groupId }),
