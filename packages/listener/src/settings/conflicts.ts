@@ -39,25 +39,21 @@ const conflictChecks: readonly ConflictCheck[] = [
     return undefined;
   },
 
-  (listener) => {
-    if (listener.retryableTopic === undefined) return undefined;
-    const blocker = noRetryTopicsReason(listener);
-    if (blocker === undefined) return undefined;
-    return { key: "retryableTopic", problem: `retryableTopic cannot be used: ${blocker}` };
-  },
+  (listener) =>
+    listener.retryableTopic === undefined
+      ? undefined
+      : cannotUse("retryableTopic", noRetryTopicsReason(listener)),
 
   ({ retryableTopic }) => {
     const isValid = validateOptions(retryableTopic ?? {}, retryableTopicRules).length === 0;
-    const problem = isValid ? chainProblem(retryableTopic ?? {}) : undefined;
-    if (problem === undefined) return undefined;
-    return { key: "retryableTopic", problem: `retryableTopic cannot be used: ${problem}` };
+    return isValid ? cannotUse("retryableTopic", chainProblem(retryableTopic ?? {})) : undefined;
   },
 
   ({ retryableTopic: { include, includeNames, exclude, excludeNames } = {} }) => {
     if ((include ?? includeNames) === undefined) return undefined;
     if ((exclude ?? excludeNames) === undefined) return undefined;
     const problem = "it has both errors to include and errors to exclude. Set only one of them.";
-    return { key: "retryableTopic", problem: `retryableTopic cannot be used: ${problem}` };
+    return cannotUse("retryableTopic", problem);
   },
 
   ({ reply, retry }) => {
@@ -76,11 +72,10 @@ const conflictChecks: readonly ConflictCheck[] = [
     };
   },
 
-  (listener) => {
-    const blocker = listener.deadLetterTopic ? noDeadLetterTopicReason(listener) : undefined;
-    if (blocker === undefined) return undefined;
-    return { key: "deadLetterTopic", problem: `deadLetterTopic cannot be used: ${blocker}` };
-  },
+  (listener) =>
+    listener.deadLetterTopic
+      ? cannotUse("deadLetterTopic", noDeadLetterTopicReason(listener))
+      : undefined,
 
   ({ dltHandler, retryableTopic, deadLetterTopic }) => {
     if (dltHandler === undefined || deadLetterTopic) return undefined;
@@ -116,11 +111,8 @@ const conflictChecks: readonly ConflictCheck[] = [
     return { key: "orderingKey", problem };
   },
 
-  (listener) => {
-    const blocker = listener.isolateHotKeys ? noIsolationReason(listener) : undefined;
-    if (blocker === undefined) return undefined;
-    return { key: "isolateHotKeys", problem: `isolateHotKeys cannot be used: ${blocker}` };
-  },
+  (listener) =>
+    listener.isolateHotKeys ? cannotUse("isolateHotKeys", noIsolationReason(listener)) : undefined,
 
   ({ topicBatches, transactional, groupType }) => {
     if (topicBatches === undefined) return undefined;
@@ -152,6 +144,10 @@ const conflictChecks: readonly ConflictCheck[] = [
     return { key: "isolationLevel", problem: `consumer: ${problem}transactional.` };
   },
 ];
+
+function cannotUse(key: string, reason: string | undefined): ConfigProblem | undefined {
+  return reason === undefined ? undefined : { key, problem: `${key} cannot be used: ${reason}` };
+}
 
 /** Returns why a listener cannot use retry topics, or undefined if it can. */
 export function noRetryTopicsReason({
