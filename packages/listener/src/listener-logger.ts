@@ -35,12 +35,7 @@ export function listenerLogger(logger: Logger, id: string, clock: Clock): Listen
   const kinds = new Map<string, Repeats>();
   let timer: Timer | undefined;
 
-  const summarized = (
-    level: LogLevel,
-    category: string,
-    message: string,
-    thrown?: unknown,
-  ): void => {
+  const summarized: ListenerLogger["summarized"] = (level, category, message, thrown) => {
     timer ??= clock.schedule(PERIOD_MS, flush);
 
     const ownKind = kindOf(message);

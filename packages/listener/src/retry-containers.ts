@@ -162,13 +162,10 @@ export class RetryContainers {
     const { container, call, processing } = this.#options;
     const { kafka, ordering, isBatch } = container;
     const policy = new ForwardRecord(this.#topics, topic);
-    const process = retryTopicProcessor({
-      clock: kafka.runtime.clock,
-      groupId: this.#groupId,
-      suffix: topic.suffix,
-      delayMs: topic.delayMs,
-      process: processing.create({ call, isBatch, policy }).process,
-    });
+    const process = retryTopicProcessor(
+      { clock: kafka.runtime.clock, groupId: this.#groupId, topic },
+      processing.create({ call, isBatch, policy }).process,
+    );
     return this.#createContainer(topic.suffix, sources, ordering, process);
   }
 

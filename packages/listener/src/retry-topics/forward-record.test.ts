@@ -147,13 +147,10 @@ test("a forwarded record is retried after its due time, with its attempt number 
     const { clock } = scene;
     const { fail, consumed } = setUp(scene);
     const calls: unknown[] = [];
-    const process = retryTopicProcessor({
-      clock,
-      groupId: "g",
-      suffix: "-retry",
-      delayMs: 500,
-      process: handling(calls),
-    });
+    const process = retryTopicProcessor(
+      { clock, groupId: "g", topic: { suffix: "-retry", delayMs: 500 } },
+      handling(calls),
+    );
     const delivery = deliveryOf(consumed(fail(recordOf())));
     await clock.after(100);
     assert.deepEqual(process(delivery, worker), { retryAtMs: 1_101 });
@@ -169,13 +166,10 @@ test("a retry topic's delay caps the due time, and a record without a due time i
   ListenerScene.run((scene) => {
     const { clock } = scene;
     const { fail, consumed } = setUp(scene);
-    const process = retryTopicProcessor({
-      clock,
-      groupId: "g",
-      suffix: "-retry",
-      delayMs: 30,
-      process: handling([]),
-    });
+    const process = retryTopicProcessor(
+      { clock, groupId: "g", topic: { suffix: "-retry", delayMs: 30 } },
+      handling([]),
+    );
     assert.deepEqual(process(deliveryOf(consumed(fail(recordOf()))), worker), { retryAtMs: 1_031 });
     assert.equal(process(deliveryOf(recordOf({ timestamp: clock.nowMs() })), worker), "stop");
   }));
@@ -186,13 +180,10 @@ test("records forwarded by another group are skipped, and a dead letter's attemp
     const calls: unknown[] = [];
     const process = handling(calls);
     const verdicts = [
-      retryTopicProcessor({
-        clock: scene.clock,
-        groupId: "other",
-        suffix: "-retry",
-        delayMs: 0,
+      retryTopicProcessor(
+        { clock: scene.clock, groupId: "other", topic: { suffix: "-retry", delayMs: 0 } },
         process,
-      }),
+      ),
       deadLetterProcessor("other", process),
       deadLetterProcessor("g", process),
     ].map((each) => each(deliveryOf(consumed(fail(recordOf(), 3))), worker));

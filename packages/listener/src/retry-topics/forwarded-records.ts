@@ -4,35 +4,30 @@ import type { Delivery, RawRecord } from "../delivery/delivery.ts";
 import type { RecordPosition } from "../listener-record.ts";
 import type { Process } from "../scheduling/work-queue.ts";
 import { attemptOf, dueMsOf, isForOtherGroup } from "./retry-headers.ts";
+import type { RetryTopic } from "./topic-chain.ts";
 
 export interface RetryProcessorOptions {
   readonly clock: Clock;
   readonly groupId: string;
-  /** The suffix that the retry topic adds to the name of its source. */
-  readonly suffix: string;
-  /** The maximum delay of a record in this topic, counted from the forwarded record's timestamp. */
-  readonly delayMs: number;
-  readonly process: Process;
+  /** Its delay is the maximum for a record, counted from the forwarded record's timestamp. */
+  readonly topic: Pick<RetryTopic, "suffix" | "delayMs">;
 }
 
 /** Processes the records of a retry topic, each at its due time and with its attempt number. */
-export function retryTopicProcessor({
-  clock,
-  groupId,
-  suffix,
-  delayMs,
-  process,
-}: RetryProcessorOptions): Process {
+export function retryTopicProcessor(
+  { clock, groupId, topic }: RetryProcessorOptions,
+  process: Process,
+): Process {
   return (delivery, worker) => {
     const { record } = delivery;
     if (isForOtherGroup(record, groupId)) return "done";
     // Add 1 ms because timestamps are truncated to whole milliseconds, and a retry must not be
     // early.
-    const waitMs = dueMs(record, delayMs) + 1 - clock.nowMs();
+    const waitMs = dueMs(record, topic.delayMs) + 1 - clock.nowMs();
     if (waitMs > 0) return { retryAtMs: clock.monotonicMs() + waitMs };
     if (delivery.usedAttempts === 0) {
       delivery.usedAttempts = attemptOf(record) - 1;
-      delivery.origin = originOf(record, suffix);
+      delivery.origin = originOf(record, topic.suffix);
       readFailure(delivery);
     }
     return process(delivery, worker);
