@@ -12,7 +12,6 @@ import { Emitter, type ListenerEvents } from "./events.ts";
 import { failurePolicyOf } from "./failure-policy.ts";
 import type { HandlerScope } from "./handler-scope.ts";
 import { hasPartitionBatches } from "./listener-batch.ts";
-import type { ListenerContext } from "./listener-context.ts";
 import { listenerLogger, type ListenerLogger } from "./listener-logger.ts";
 import type { ListenerLoad, ListenerState, PartitionLag } from "./listener-state.ts";
 import type { ContainerOptions } from "./membership/container-options.ts";
@@ -65,7 +64,6 @@ export class Listener {
     handler: AnyHandler | URL,
     scope: HandlerScope,
   ) {
-    const { topics, consumer, groupId, orderingKey, batch: isBatch = false } = settings;
     const { clock } = kafka.runtime;
     const logger = listenerLogger(kafka.logger, settings.id, clock);
     const events = new Emitter<ListenerEvents>(logger, (callback) => scope.run(callback));
@@ -86,28 +84,7 @@ export class Listener {
     this.#processing = new RecordProcessing(kafka, settings, logger);
     this.#monitor = this.#createMonitor();
 
-    // The other half of the buffer is for the retry and dead-letter topics.
-    const memoryShare = (settings.retryableTopic ?? settings.dltHandler) === undefined ? 1 : 0.5;
-    const container = {
-      concurrency: settings.concurrency,
-      ordering: settings.ordering,
-      commitIntervalMs: settings.commitIntervalMs,
-      maxBufferedBytes: settings.maxBufferedBytes * memoryShare,
-      memoryShare,
-      topicBatches: settings.topicBatches,
-      isolatedKeysMax: isolatedKeysMaxOf(settings),
-      name: settings.id,
-      kafka,
-      logger,
-      consumer: { ...consumer, groupId, topics: topics.pattern ?? topics.names },
-      isBatch,
-      orderingKey,
-      transactions: this.#processing.transactions,
-      completions: new Completions(),
-      timedPause: this.#timedPause,
-      events,
-    };
-
+    const container = this.#containerOptions();
     this.#module = typeof handler === "function" ? undefined : this.#loadModule(handler);
     const call = this.#instrument(
       this.#createCall(this.#module?.handle ?? (handler as AnyHandler)),
@@ -126,11 +103,12 @@ export class Listener {
           });
 
     const policy = failurePolicyOf(container, settings, this.#retries?.policy);
-    const handlerSpec = { call, isBatch, policy };
-    this.#source = this.#createSource(
-      container,
-      settings.reply === true ? withReplies(container, handlerSpec, settings) : handlerSpec,
-    );
+    const replier = settings.reply === true ? new Replier(container, policy) : undefined;
+    this.#source = this.#createSource(container, {
+      call: replier?.withReply(call, settings) ?? call,
+      isBatch: container.isBatch,
+      policy: replier ?? policy,
+    });
   }
 
   /** The listener's id, which appears in logs, metrics and errors. */
@@ -305,6 +283,32 @@ export class Listener {
     return this.#monitor.trackCalls(this.#scope.wrap(traced));
   }
 
+  #containerOptions(): Omit<ContainerOptions, "process"> {
+    const { settings } = this;
+    const { topics, consumer, groupId, orderingKey, batch: isBatch = false } = settings;
+    // The other half of the buffer is for the retry and dead-letter topics.
+    const memoryShare = (settings.retryableTopic ?? settings.dltHandler) === undefined ? 1 : 0.5;
+    return {
+      concurrency: settings.concurrency,
+      ordering: settings.ordering,
+      commitIntervalMs: settings.commitIntervalMs,
+      maxBufferedBytes: settings.maxBufferedBytes * memoryShare,
+      memoryShare,
+      topicBatches: settings.topicBatches,
+      isolatedKeysMax: isolatedKeysMaxOf(settings),
+      name: settings.id,
+      kafka: this.#kafka,
+      logger: this.#logger,
+      consumer: { ...consumer, groupId, topics: topics.pattern ?? topics.names },
+      isBatch,
+      orderingKey,
+      transactions: this.#processing.transactions,
+      completions: new Completions(),
+      timedPause: this.#timedPause,
+      events: this.#events,
+    };
+  }
+
   #createMonitor(): ListenerMonitor {
     const { idleAfterMs, stuckAfterMs } = this.settings;
     return new ListenerMonitor({
@@ -394,14 +398,4 @@ export class Listener {
 
 function topicPartitionOf({ topic, partition }: TopicPartition): TopicPartition {
   return { topic, partition };
-}
-
-/** Wraps a handler so that its result or error is sent to the requester as a reply. */
-function withReplies(
-  context: ListenerContext,
-  { call, isBatch, policy }: HandlerSpec,
-  options: ListenerSettings,
-): HandlerSpec {
-  const replier = new Replier(context, policy);
-  return { call: replier.withReply(call, options), isBatch, policy: replier };
 }
