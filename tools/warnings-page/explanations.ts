@@ -64,7 +64,7 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
   ],
   NARU_KEYS_BLOCK_PARTITION: [
     "Later records of [a partition](listeners.md#stalled-partitions) have waited at a bound for a minute, while slots are idle.",
-    "Fix or reject the failing records, or make the largest key faster. See [hot and failing keys](../guides/parallel-processing.md#hot-and-failing-keys).",
+    "Fix or reject the failing records, or speed up [the hot key](../guides/parallel-processing.md#hot-and-failing-keys).",
   ],
   NARU_KEYS_IGNORED: [
     "A record has a key, but the configured partitioner ignores keys.",

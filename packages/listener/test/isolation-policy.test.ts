@@ -50,7 +50,8 @@ async function run(load: Load) {
     });
     await listener.start();
 
-    for (let seconds = 0; doneCount < count && seconds < 600; seconds += 1) {
+    for (let seconds = 0; seconds < 600; seconds += 1) {
+      if (doneCount >= count) break;
       await clock.after(1_000);
       result.isolatedMax = Math.max(result.isolatedMax, listener.state().isolatedKeys ?? 0);
     }

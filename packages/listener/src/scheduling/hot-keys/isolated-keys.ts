@@ -13,7 +13,7 @@ import { RereadBudget } from "./reread-budget.ts";
 const MEMORY_RATIO = { min: 1 / 2, max: 3 / 4 };
 /** The parts of its quota below which a key's refill begins, and needs another fetch. */
 const REFILL_RATIOS = { begin: 1 / 8, withoutReserve: 1 / 2, end: 3 / 4 };
-/** The running call and the next one. An advancing key needs a quota of twice that, or slows down. */
+/** The running call and the next one. An advancing key needs a quota of twice as many. */
 const RESERVE_CALLS = 2;
 /** A trimmed key regains this part of each processed record's memory. The next trim may drop it. */
 const REGROWTH_RATIO = 1 / 4;

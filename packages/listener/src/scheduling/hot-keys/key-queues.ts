@@ -1,6 +1,6 @@
 import type { Completions } from "../../delivery/completions.ts";
 import type { Delivery, Lane } from "../../delivery/delivery.ts";
-import type { PartitionWorker } from "../partition-worker.ts";
+import type { PartitionOffsets } from "../partition-offsets.ts";
 import type { IsolatedKey } from "./isolated-key.ts";
 
 /** A record is blocked if its next retry is this long after its first attempt. */
@@ -17,25 +17,32 @@ export interface KeyQueue {
   readonly key?: IsolatedKey;
 }
 
+interface Partition {
+  readonly offsets: PartitionOffsets;
+  readonly isolatedKeys: { readonly all: readonly IsolatedKey[] } | undefined;
+}
+
 /** Returns a queue for each key, and for each record without a key. */
-export function keyQueuesOf({ offsets, isolatedKeys }: PartitionWorker): KeyQueue[] {
-  const queues: KeyQueue[] = [];
-  const seen = new Set<Lane>();
-
-  for (const head of offsets.unprocessed()) {
-    const { lane } = head;
-    if (lane !== undefined && seen.has(lane)) continue;
-    if (lane !== undefined) seen.add(lane);
-
-    const span = (lane?.waiting.last() ?? head).nextOffset - head.record.offset;
-    queues.push({ head, size: 1 + (lane?.waiting.size ?? 0), span });
+export function keyQueuesOf({ offsets, isolatedKeys }: Partition): KeyQueue[] {
+  const queues = new Map<Lane | Delivery, KeyQueue>();
+  for (const each of offsets.unprocessed()) {
+    const id = each.lane ?? each;
+    if (!queues.has(id)) queues.set(id, queueFrom(each));
   }
 
-  for (const key of isolatedKeys?.all ?? []) {
-    const { head = key.tail.peek()!, tail } = key;
-    if (tail.size > 0) queues.push({ head, size: tail.size, span: key.spanTo(tail.last()!), key });
-  }
-  return queues;
+  const withTails = isolatedKeys?.all.filter(({ tail }) => tail.size > 0) ?? [];
+  return [...queues.values(), ...withTails.map(queueOfTail)];
+}
+
+function queueFrom(head: Delivery): KeyQueue {
+  const waiting = head.lane?.waiting;
+  const span = (waiting?.last() ?? head).nextOffset - head.record.offset;
+  return { head, size: 1 + (waiting?.size ?? 0), span };
+}
+
+function queueOfTail(key: IsolatedKey): KeyQueue {
+  const { tail, head = tail.peek()! } = key;
+  return { head, size: tail.size, span: key.spanTo(tail.last()!), key };
 }
 
 export function sizeOf(queues: readonly KeyQueue[]): number {
