@@ -43,11 +43,9 @@ export function blockageError(
 }
 
 function stopOfPartition(state: PartitionState): StoppedPartition[] {
-  const { topic, partition, position, stoppedBy, fetchError } = state;
-  if (stoppedBy !== undefined) return [{ topic, partition, ...stoppedBy }];
-  return fetchError === undefined
-    ? []
-    : [{ topic, partition, offset: position, reason: fetchError }];
+  const { topic, partition, stoppedBy, fetchError } = state;
+  const stop = stoppedBy ?? fetchError;
+  return stop === undefined ? [] : [{ topic, partition, ...stop }];
 }
 
 function stopOfRecord({ record, stopReason: reason }: Delivery): StoppedPartition[] {

@@ -165,6 +165,18 @@ for (const [maxPollRecords, isolatedKeys] of [
     }));
 }
 
+test("a key is isolated despite its large batches if the partition has had other keys", () =>
+  HotPartition.run(async (partition) => {
+    partition.handlerMs = 1_000;
+    await partition.join({ batch: true, consumer: { maxPollRecords: 100 } });
+    await partition.send(1, () => "other");
+    await partition.send(3_000, () => "hot");
+    const [other] = await partition.send(1, () => "other");
+    await partition.sleep(6_000);
+
+    assert.equal(other!.doneCount, 1);
+  }));
+
 test("a close that times out names the running record, not the committed offset", () =>
   HotPartition.run(async (partition) => {
     await partition.send(1_000, () => "hot");
@@ -326,7 +338,11 @@ for (const mayReset of [true, false]) {
       assert.equal(partition.warnings.length, 1);
       assert.match(partition.warnings[0]!, mayReset ? /Resetting to offset 1500/ : /OUT_OF_RANGE/);
       assert.equal(partition.missing.length, mayReset ? 0 : 250);
-      assert.equal(listener.state().stoppedPartitions?.length ?? 0, mayReset ? 0 : 1);
+      const { stoppedPartitions } = listener.state();
+      assert.deepEqual(
+        stoppedPartitions.map(({ offset }) => offset < 1_500),
+        mayReset ? [] : [true],
+      );
     }));
 }
 

@@ -123,6 +123,19 @@ test("two equally busy keys are isolated if they block another key", async () =>
   assert.deepEqual([isolatedMax, othersMs < 2_000], [2, true]);
 });
 
+for (const [name, errorOf] of Object.entries({
+  advance: () => false as const,
+  fail: (key: string, ms: number) => key.startsWith("import") && ms < 60_000 && down,
+})) {
+  test(`two keys that ${name} and fill the buffer are isolated, if others came before`, async () => {
+    const keyAt = (at: number): string =>
+      at < 200 || at >= 1_500 ? `other-${at}` : `import-${at % 2}`;
+    const { isolatedMax, othersMs } = await run({ count: 1_600, keyAt, errorOf });
+
+    assert.deepEqual([isolatedMax, othersMs < 10_000], [2, true]);
+  });
+}
+
 test("a much slower key is isolated among equally busy ones", slow, async () => {
   const { isolatedMax, othersMs } = await run({
     count: 4_000,

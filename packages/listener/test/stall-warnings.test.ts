@@ -205,6 +205,19 @@ test("records that are held for an hour get one warning when they stop the other
     assert.equal(service.linesWith(CODE).length, 1);
   }));
 
+test("an outage gets no warning in a partition whose calls all began before a success", () =>
+  LoggedService.run(async (service) => {
+    for (const partition of [0, 1]) await service.send(keysOf(1_000, fourKeys), partition);
+    const downMs = service.nowMs + 5_000;
+    await service.listen(OPTIONS, async (_, { partition }) => {
+      await service.sleep(partition === 0 ? 3_000 : 200);
+      assert.ok(service.nowMs < downMs);
+    });
+    await service.sleep(240_000);
+
+    assert.deepEqual(service.linesWith(CODE), []);
+  }, 2));
+
 test("a second stall gets a second warning", () =>
   LoggedService.run(async (service) => {
     await service.listen(OPTIONS, () => service.sleep(200));

@@ -50,7 +50,7 @@ test("shortened metadata loses its ranges and then its table, and marks nothing 
     assert.ok(offset === 100 && metadata.length <= lengthMax);
     kinds.add(decoded?.keys.map((key) => key.offset).join() ?? metadata);
   }
-  assert.deepEqual([...kinds], ["", "100,5000", "100,5300"]);
+  assert.deepEqual([...kinds], ["", "100,5000", "100,5010", "100,5300"]);
 });
 
 test("the largest table fits beside the ranges that its reserved space leaves", () => {

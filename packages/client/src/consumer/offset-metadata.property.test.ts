@@ -104,16 +104,13 @@ test("the shorter format is written, and both formats are stable", () => {
   }
 });
 
-test("the leader epoch follows the base offset, unless it is unknown or does not fit", () => {
+test("the leader epoch follows the base offset, and a reduced limit omits ranges instead", () => {
   const done = [{ from: 1_008, to: 1_009 }];
   const encoded = (lengthMax: number, epoch: number) =>
     encodeOffsetMetadata(1_000, done, lengthMax, epoch);
   const examples = [encoded(16, 7), encoded(16, 0), encoded(15, 7), encoded(16, -1)];
 
-  assert.deepEqual(
-    examples,
-    ["=7", "=0", "", ""].map((suffix) => `naru1rCAE=1000${suffix}`),
-  );
+  assert.deepEqual(examples, ["naru1rCAE=1000=7", "naru1rCAE=1000=0", "", "naru1rCAE=1000"]);
   assert.deepEqual([...examples, "a=1=x", null].map(leaderEpochOfRanges), [7, 0, -1, -1, -1, -1]);
   assert.deepEqual(decodeOffsetMetadata(1_000, examples[0]), done);
   // Releases up to 0.7.0 decode everything after the prefix.

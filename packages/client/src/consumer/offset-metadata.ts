@@ -9,7 +9,7 @@
 //
 // A second "=" adds a leader epoch that no record in the ranges exceeds: naru1rCAE=1000=7. A record
 // of a later epoch has replaced one that the log lost, and is not processed. Release 0.8.0 ignores
-// the epoch. It is omitted if it is unknown or does not fit.
+// the epoch. It is omitted if it is unknown, or if only the ranges fit the default limit.
 //
 // A transactional listener adds a third "=" with the CRC-32C of the cluster ID and of the topic ID,
 // in base 36: naru1r=1000==1x3k9a.qz04e1. A transaction commits by topic name, so the offset of a
@@ -18,7 +18,7 @@
 // not fit.
 //
 // Releases up to 0.7.0 write no base offset, and their base64 decoding stops at the "=". The base
-// offset is also omitted if only the ranges fit. Such metadata is not protected against a move.
+// offset is also omitted if only the ranges fit that limit. A move then goes undetected.
 //
 // Metadata in any other format is ignored. A consumer that ignores the metadata processes some
 // records again, but never skips an unprocessed one.
@@ -65,7 +65,9 @@ export function encodeOffsetMetadata(
   const base = `=${offset}`;
   const suffix = leaderEpoch < 0 ? base : `${base}=${leaderEpoch}`;
   const all = encodeRanges(offset, processedRanges);
-  const whole = [all + suffix, all + base, all].find(({ length }) => length <= lengthMax);
+  // Omitted ranges are only repeated, whereas a missing suffix can let a reader skip records.
+  const suffixes = lengthMax < METADATA_LENGTH_MAX ? [suffix] : [suffix, base, ""];
+  const whole = suffixes.map((each) => all + each).find(({ length }) => length <= lengthMax);
   if (whole !== undefined) return whole;
 
   let longest = "";

@@ -14,7 +14,7 @@ import type { OtherClients } from "./other-clients.ts";
 const CHECK_MS = 100;
 /** A search visits every waiting record, so one that finds nothing is not repeated at once. */
 const SEARCH_PAUSE_MS = 1_000;
-const RETRY_MS = { retriable: 500, other: 30_000 };
+const RETRY_MS = { retriable: 500, other: 15_000 };
 
 /** The workers of a consumer's partitions. */
 interface Workers {
@@ -22,7 +22,7 @@ interface Workers {
   assignedOf(worker: PartitionWorker): AssignedPartition | undefined;
   boundOf(worker: PartitionWorker): LimitedPartition["bound"] | undefined;
   applyBackpressure(worker: PartitionWorker): void;
-  backOff(worker: PartitionWorker, backoffMs: number, error: string): void;
+  backOff(worker: PartitionWorker, backoffMs: number, reason: string, offset: number): void;
 }
 
 export interface HotKeysOptions {
@@ -178,7 +178,7 @@ export class HotKeys {
       // A key without records in memory cannot be reported as stuck, so its partition stops.
       if (isProtocolError(error) && !error.retriable) {
         retryMs = RETRY_MS.other;
-        workers.backOff(worker, retryMs, error.message);
+        workers.backOff(worker, 2 * retryMs, error.message, reread.offset);
       }
     }
 

@@ -163,11 +163,12 @@ export class ListenerContainer {
     }
 
     const names = new Set(partitions?.map(nameOf));
-    for (const worker of this.workers) {
-      if (partitions !== undefined && !names.has(nameOf(worker))) continue;
+    const workers = [...this.workers].filter((each) => !partitions || names.has(nameOf(each)));
+    for (const worker of workers) {
       worker.isPaused = isPaused;
       if (!isPaused) worker.stoppedBy = undefined;
-      this.#consumer?.queue.wake(worker);
     }
+    // Waking one partition can start the records of any other.
+    for (const worker of workers) this.#consumer?.queue.wake(worker);
   }
 }

@@ -5,6 +5,8 @@ import { orderingKeyOf, type Ordering, type OrderingKey } from "../ordering-key.
 
 /** The number of latest records that show whether keys are equally busy. */
 const RECENT_COUNT = 512;
+/** The number of a partition's first keys that show whether it has others than the latest. */
+const SAMPLE_COUNT = 16;
 /**
  * Equally busy keys are within `factor` of the busiest one, and have `ratio` of the records. A key
  * beyond `rareFactor` is other traffic, which they would block.
@@ -19,6 +21,7 @@ export class Lanes {
   /** The keys of the latest records, in a ring. Empty until a record waits for its key. */
   #recent: string[] = [];
   #recentCount = 0;
+  readonly #sample = new Set<string>();
 
   constructor(ordering: Ordering, orderingKey: OrderingKey | undefined) {
     this.#ordering = ordering;
@@ -31,6 +34,11 @@ export class Lanes {
 
   get all(): Iterable<Lane> {
     return this.#lanes.values();
+  }
+
+  /** Whether the partition has had a key that is not among its latest records. */
+  get hasOtherKeys(): boolean {
+    return [...this.#sample].some((name) => !this.#recent.includes(name));
   }
 
   /** Whether the latest records belong to several equally busy keys that take turns. */
@@ -60,6 +68,7 @@ export class Lanes {
     if (lane === undefined) {
       lane = { name, isBusy: false, waiting: new Fifo() };
       this.#lanes.set(name, lane);
+      if (this.#sample.size < SAMPLE_COUNT) this.#sample.add(name);
     }
     delivery.lane = lane;
     if (this.#ordering === "key" && (lane.isBusy || this.#recentCount > 0))

@@ -61,7 +61,7 @@ export class PartitionWorker implements TopicPartition {
   /** The record that stopped the partition, until the partition is resumed. */
   stoppedBy: { readonly offset: number; readonly reason: string } | undefined;
   /** The error of the last fetch, until the partition is fetched again. */
-  fetchError: string | undefined;
+  fetchError: PartitionWorker["stoppedBy"];
   /** Whether the partition is in the queue of partitions with ready deliveries. */
   isQueued = false;
   readonly #ordering: Ordering;
@@ -253,6 +253,7 @@ export class PartitionWorker implements TopicPartition {
   /** Parks a delivery until its next attempt. Later deliveries in its lane wait too. */
   park(delivery: Delivery): void {
     dropCopies(delivery);
+    this.#completions?.onFailed(delivery);
     this.#endInProgress(delivery);
   }
 

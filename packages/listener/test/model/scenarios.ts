@@ -99,7 +99,8 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
     },
     seeds: [2, 11, 29],
   },
-  "any plan": { fixed: {}, seeds: coveringSeeds() },
+  // The last seeds lose a leader epoch to a small metadata limit, and pause beside a due batch.
+  "any plan": { fixed: {}, seeds: [...coveringSeeds(), 1_109, 1_402] },
 };
 
 export interface Run {

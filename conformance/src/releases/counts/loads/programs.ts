@@ -80,7 +80,16 @@ export const loadPrograms: readonly LoadProgram[] = [
     "hot-key-records",
     10,
     { ...KEY_RECORDS, ...SMALL_BUFFER },
-    { ...HOT_KEY, hotKey: { backlog: 1_500 } },
+    {
+      ...HOT_KEY,
+      hotKey: { backlog: 1_500 },
+      allowances: {
+        fetchedPerByte: {
+          max: 2,
+          reason: "The hot key is isolated, so that other keys do not wait.",
+        },
+      },
+    },
   ),
 
   // The releases before 0.9.0 lack the options of these programs.

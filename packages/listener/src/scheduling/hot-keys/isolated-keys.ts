@@ -13,7 +13,7 @@ import { RereadBudget } from "./reread-budget.ts";
 const MEMORY_RATIO = { min: 1 / 2, max: 3 / 4 };
 /** The parts of its quota below which a key's refill begins, and needs another fetch. */
 const REFILL_RATIOS = { begin: 1 / 8, withoutReserve: 1 / 2, end: 3 / 4 };
-/** The running call and the next one. An advancing key needs a quota of twice as many. */
+/** The running call and the next one. With a quota of twice as many, batches stay full. */
 const RESERVE_CALLS = 2;
 /** A trimmed key regains this part of each processed record's memory. The next trim may drop it. */
 const REGROWTH_RATIO = 1 / 4;
@@ -99,10 +99,11 @@ export class IsolatedKeys {
 
   /** Returns how many more offsets may be dropped, if a queue becomes one of this many keys. */
   remainingSpanFor({ head, size, span }: KeyQueue, keyCount: number): number {
-    const { memory, offsets, callSize } = this.#parts;
+    const { memory, offsets, lanes, callSize } = this.#parts;
     const poolBytes = keyCount === 1 ? this.shareBytes * MEMORY_RATIO.max : this.#poolBytes;
     const quotaCount = poolBytes / keyCount / memory.bytesAlone(head);
-    if (quotaCount < 2 * RESERVE_CALLS * callSize) return 0;
+    // Smaller batches are worth their cost only if the partition is known to have other keys.
+    if (quotaCount < 2 * RESERVE_CALLS * callSize && !lanes.hasOtherKeys) return 0;
 
     // A record batch is fetched once for each refill that takes some of its records.
     const countPerBatch = (this.batchBytes / wireBytesOf(head.record)) * (size / span);

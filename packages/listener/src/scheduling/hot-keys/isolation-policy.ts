@@ -16,6 +16,7 @@ import {
 const SIZE_MIN = 4;
 /** A long queue has this part of the partition's waiting records. */
 const LONG_RATIO = 1 / 32;
+const FEW_KEYS = 16;
 /** Among equally busy keys, only a much slower one has this part of the waiting records. */
 const SLOW_KEY_RATIO = 0.9;
 
@@ -38,7 +39,9 @@ export class IsolationPolicy {
     const keys = worker.openIsolatedKeys();
     const queues = keyQueuesOf(worker);
     const waitingCount = sizeOf(queues);
-    if (this.#awaitRecovery(queues, waitingCount)) return [];
+    // A few keys that fill the buffer can hide the others, whose calls would succeed.
+    const mayHideOthers = queues.length <= FEW_KEYS && worker.lanes.hasOtherKeys;
+    if (this.#awaitRecovery(queues, waitingCount) && !mayHideOthers) return [];
 
     const eligible = keys.eligible(queues.filter(({ size }) => size >= SIZE_MIN));
     const long = eligible.filter(({ size }) => size >= waitingCount * LONG_RATIO);
@@ -50,7 +53,7 @@ export class IsolationPolicy {
     }
 
     const hasSlowKey = long.some(({ size }) => size >= waitingCount * SLOW_KEY_RATIO);
-    if (!hasSlowKey && worker.lanes.areEquallyBusy) return [];
+    if (!hasSlowKey && !mayHideOthers && worker.lanes.areEquallyBusy) return [];
 
     const advancing = long.filter(({ head }) => !isBlocked(head));
     return this.#withinLimits(keys, advancing);

@@ -50,16 +50,18 @@ export function sizeOf(queues: readonly KeyQueue[]): number {
 }
 
 /**
- * Returns whether the latest call is among the stuck ones, and most records wait for a failure
+ * Returns whether the latest call failed or is stuck, and most records wait for a failure
  * since which no call has succeeded. A slow call can be overtaken before an outage makes it fail.
  */
 export function isOutage(
   stuck: readonly KeyQueue[],
   waitingCount: number,
-  { latestBeganMs }: Completions,
+  { latestBeganMs, latestFailedBeganMs }: Completions,
 ): boolean {
   const affected = stuck.filter(({ head }) => (head.failedMs ?? head.beganMs) > latestBeganMs);
-  const hasLatestCall = affected.some(({ head }) => head.beganMs > latestBeganMs);
+  const hasLatestCall =
+    latestFailedBeganMs > latestBeganMs ||
+    affected.some(({ head }) => head.beganMs > latestBeganMs);
   return hasLatestCall && sizeOf(affected) * 2 > waitingCount;
 }
 
