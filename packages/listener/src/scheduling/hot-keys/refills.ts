@@ -4,7 +4,7 @@ import { NO_BATCH } from "../record-memory.ts";
 import type { IsolatedKey } from "./isolated-key.ts";
 import type { IsolatedKeys } from "./isolated-keys.ts";
 
-const FETCH_BYTES = { min: 16 * 1_024, initial: 64 * 1_024, max: 1_024 * 1_024 };
+const FETCH_BYTES = { min: 1_024, initial: 16 * 1_024, max: 1_024 * 1_024 };
 
 /** A chunk that was fetched again. */
 interface Refetched {
