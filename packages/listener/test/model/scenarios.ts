@@ -99,8 +99,9 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
     },
     seeds: [2, 11, 29],
   },
-  // The last seeds lose a leader epoch to a small metadata limit, and pause beside a due batch.
-  "any plan": { fixed: {}, seeds: [...coveringSeeds(), 1_109, 1_402] },
+  // The last seeds have an unclean election with a small metadata limit, a pause beside a due
+  // batch, and a process that is frozen during a revocation.
+  "any plan": { fixed: {}, seeds: [...coveringSeeds(), 1_109, 1_402, 1_551] },
 };
 
 export interface Run {

@@ -195,6 +195,7 @@ export class ConsumerProtocolMember implements GroupMember {
     if (!this.#state.needsHeartbeats) return;
 
     const { request, snapshot } = this.#state.heartbeat();
+    const isStable = !this.#state.isRevoking;
     const { cluster, owner } = this.#options;
     const { signal } = this.#heartbeatAbort;
     const sentMs = cluster.runtime.clock.monotonicMs();
@@ -210,7 +211,7 @@ export class ConsumerProtocolMember implements GroupMember {
       const error = errorByCode(response.errorCode);
       owner.heartbeatAnswered?.(error);
       if (error === "NONE") {
-        this.#renewLease(sentMs, response.heartbeatIntervalMs);
+        this.#renewLease(sentMs, response.heartbeatIntervalMs, { isStable });
         this.#errorReporter.recovered();
         if (request.memberEpoch === 0) this.#watchSlowJoin();
         this.#state.onResponse(response, snapshot, cluster.runtime.clock.monotonicMs());
@@ -237,13 +238,13 @@ export class ConsumerProtocolMember implements GroupMember {
     this.#options.owner.heartbeatFailed?.(error);
   }
 
-  #renewLease(sentMs: number, heartbeatIntervalMs: number): void {
+  #renewLease(sentMs: number, heartbeatIntervalMs: number, renewal: { isStable: boolean }): void {
     const { lease } = this.#options.owner;
     this.#sessionTimeout?.update(heartbeatIntervalMs, { isJoin: this.#state.memberEpoch === 0 });
 
-    lease?.renew(sentMs, { isStable: true });
+    lease?.renew(sentMs, renewal);
     // The request took too long to prove that the membership is current.
-    if (lease?.blocksRecords()) this.#heartbeats.sendNow();
+    if (renewal.isStable && lease?.blocksRecords()) this.#heartbeats.sendNow();
   }
 
   #watchSlowJoin(): void {
