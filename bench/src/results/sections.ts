@@ -48,7 +48,7 @@ const KAFKA_SYNCING = "Kafka with `flush.messages=1`";
 
 export const parallel: Section = {
   title: "Parallel processing",
-  run: "parallel",
+  run: "parallel --rounds 1",
   description: [
     `Each consumer keeps the records of a key in order, with ${CONCURRENCY} concurrent handlers that wait ${HANDLER_MS} ms. ` +
       `The limit is therefore ${RATE_LIMIT.toLocaleString("en")} records/s. Records have 1 KiB and 100,000 possible keys. ` +
@@ -136,7 +136,6 @@ const topicBatches: Section = {
     `KafkaJS divides each partition's records by key, or consumes ${BATCH_CONCURRENCY} partitions concurrently.`,
   columns: [
     column("Naru", "naru, filling"),
-    variant("Naru, `batch: true`, key order", "naru"),
     variant("Naru, `batch: true`, partition order", "naru, partition order"),
     column("KafkaJS `eachBatch`, by key", "kafkajs"),
     column("KafkaJS `eachBatch`, by partition", "kafkajs, by partition"),

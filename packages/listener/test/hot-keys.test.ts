@@ -141,10 +141,10 @@ test("a batch that fills waits for an isolated key's refill, but not for maxWait
     partition.fails = () => false;
     await partition.sleep(4_000);
 
-    // Three quarters of the partition's share hold about 460 records.
+    // Three quarters of the partition's share hold 464 records, and a refill ends at 3/4 of that.
     assert.ok(partition.missing.length < 500);
     assert.ok(
-      partition.callSizes.slice(-5).every((size) => size > 440),
+      partition.callSizes.slice(-5).every((size) => size > 345),
       partition.callSizes.join(),
     );
   }));
