@@ -114,6 +114,7 @@ function comparisonText({ advantage, verdict }: Comparison): string {
   if (verdict !== "better" && verdict !== "worse") return verdict;
 
   const factor = factorOf(advantage);
+  if (factor === Infinity) return verdict;
   return `${factor.toFixed(factor < 10 ? 1 : 0)}× ${verdict}`;
 }
 

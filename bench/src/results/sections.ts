@@ -72,7 +72,8 @@ export const parallel: Section = {
       "The run ends 11 s later, and a live record that has not started counts with its wait until then. " +
       "A wait near 11 s therefore means a stall.\n",
     `Live traffic is ${LIVE_RATE} records/s, with Pareto-distributed handler times from 20 ms to 3 s. ` +
-      "The wait lasts from the send to the handler call. The kill comes after 5 to 10 s of a uniform backlog.",
+      "The wait lasts from the send to the handler call. The kill comes after 5 to 10 s of a uniform backlog. " +
+      "In a single round, its row depends mostly on the time since the last commit.",
   ].join("\n"),
   columns: [
     column("Naru's listener", "naru"),
