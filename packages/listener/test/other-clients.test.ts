@@ -40,6 +40,17 @@ async function stall(partition: HotPartition, listener: Listener, key = "hot"): 
   return listener.state().isolatedKeys;
 }
 
+test("the stall warning names another client that prevents isolation", () =>
+  HotPartition.run(async (partition) => {
+    partition.handlerMs = 500;
+    await joinConsumer(partition, {});
+    await partition.join();
+    await partition.send(600, () => "hot");
+    await partition.sleep(80_000);
+
+    assert.match(partition.warnings.join(), /Another client in the group prevents isolation/);
+  }));
+
 for (const groupProtocol of ["classic", "consumer"] as const) {
   const consumer = { groupProtocol };
 

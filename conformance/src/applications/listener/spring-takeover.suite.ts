@@ -70,7 +70,8 @@ export const springTakeover: Suite = {
         await waitFor("Spring's replay", () => cases.every(({ group }) => group.lamp === "old"));
         const listener = await mixed.listen();
         await waitFor("a stall", () => listener.state().limitedPartitions?.length === 1);
-        await sleep(1_000);
+        // The key counts as blocked after 5 s, and would be isolated within another second.
+        await sleep(7_000);
         assert.equal(listener.state().isolatedKeys, 0);
 
         spring.signal("SIGKILL");
