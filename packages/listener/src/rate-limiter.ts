@@ -1,0 +1,81 @@
+import type { Clock, Timer } from "@naru/runtime";
+
+/** A limit on the handler calls that a listener starts in one process. */
+export interface RateLimit {
+  /** Maximum calls in any period of `perMs`. A batch is one call. */
+  readonly calls: number;
+  readonly perMs: number;
+}
+
+/** Added to each period, because timers are late and requests take different times to arrive. */
+const MARGIN = { ratio: 0.02, msMax: 100 };
+
+/** Spaces calls evenly. An idle time saves up no calls. */
+export class RateLimiter {
+  readonly #clock: Clock;
+  readonly #intervalMs: number;
+  readonly #catchUpMsMax: number;
+  /** In the order of their next turn. */
+  readonly #waiters = new Set<() => void>();
+  #nextMs = -Infinity;
+  /** How late the last timer was. Above 1,000 calls a second, each tick must start several. */
+  #catchUpMs = 0;
+  #timer: Timer | undefined;
+
+  constructor({ calls, perMs }: RateLimit, clock: Clock) {
+    const marginMs = Math.min(perMs * MARGIN.ratio, MARGIN.msMax);
+    this.#clock = clock;
+    this.#intervalMs = (perMs + marginMs) / calls;
+    this.#catchUpMsMax = marginMs / 2;
+  }
+
+  /** Returns whether a call may start now. If not, `waiter` is called when it has its turn. */
+  allows(waiter: () => void): boolean {
+    if (this.#clock.monotonicMs() >= this.#nextMs) return true;
+
+    this.#waiters.add(waiter);
+    this.#schedule();
+    return false;
+  }
+
+  /** Counts a call that started at this time. */
+  count(startMs: number): void {
+    this.#nextMs = Math.max(this.#nextMs, startMs - this.#catchUpMs) + this.#intervalMs;
+  }
+
+  /** Returns how many calls can start within this time. */
+  capacityWithin(durationMs: number): number {
+    const waitMs = Math.max(0, this.#nextMs - this.#clock.monotonicMs());
+    return Math.max(0, Math.floor((durationMs - waitMs) / this.#intervalMs) + 1);
+  }
+
+  isWaiting(waiter: () => void): boolean {
+    return this.#waiters.has(waiter);
+  }
+
+  /** Removes a waiter. The timer of the last one would keep the process alive. */
+  cancel(waiter: () => void): void {
+    this.#waiters.delete(waiter);
+    if (this.#waiters.size > 0) return;
+
+    this.#timer?.cancel();
+    this.#timer = undefined;
+  }
+
+  #schedule(): void {
+    const waitMs = Math.max(0, this.#nextMs - this.#clock.monotonicMs());
+    this.#timer ??= this.#clock.schedule(waitMs, () => this.#wakeWaiters());
+  }
+
+  #wakeWaiters(): void {
+    const lateMs = this.#clock.monotonicMs() - this.#nextMs;
+    this.#catchUpMs = Math.max(0, Math.min(lateMs, this.#catchUpMsMax));
+    this.#timer = undefined;
+
+    for (const waiter of [...this.#waiters]) {
+      if (this.#clock.monotonicMs() < this.#nextMs) break;
+      if (this.#waiters.delete(waiter)) waiter();
+    }
+    if (this.#waiters.size > 0) this.#schedule();
+  }
+}
