@@ -55,6 +55,7 @@ export * from "./consumer/isolated-keys-metadata.ts";
 export { EARLIEST, LATEST, offsetsFor } from "./consumer/list-offsets.ts";
 export * from "./consumer/offset-metadata.ts";
 export { isCommittable } from "./consumer/topic-id.ts";
+export * from "./consumer/wait-metadata.ts";
 export { warnWhileWaiting } from "./consumer/partition-wait.ts";
 export { exemptFromStopDelivery, stopDelivery } from "./consumer/stop-delivery.ts";
 export { AssignmentReader, readerBehind } from "./consumer/assignment-reader.ts";
