@@ -164,6 +164,7 @@ export const baseFiles: readonly string[] = [
   "listener-state",
   "ordering-key",
   "retryable-topic-options",
+  "rate-limiter",
   "timed-pause",
 ].map((name) => `packages/listener/src/${name}.ts`);
 

@@ -22,7 +22,7 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "Add the intermediate certificates.",
   ],
   NARU_CONFIGURATION: [
-    "A setting is unknown, ignored, overridden, or probably has the wrong unit.",
+    "A setting is unknown, ignored, overridden, in conflict with another, or probably has the wrong unit.",
     "Correct or remove the setting that the message names.",
   ],
   NARU_CONTAINER_LISTENER: [
@@ -48,6 +48,11 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
   NARU_HANDLER_WITHOUT_HEARTBEAT: [
     "A handler has been running for longer than `sessionTimeout` without calling `heartbeat()`.",
     "Set timeouts on the calls that it awaits. If long jobs are normal, disable the warning.",
+  ],
+  NARU_HOLDS_PASS_ATTEMPTS: [
+    "A record is called more often than `attempts`, because a `Hold` with `delayMs` uses no attempt.",
+    "If the record may never be ready, check its age and throw a `Reject`. " +
+      "A wait that ends by itself, such as a rate limit, needs no change.",
   ],
   NARU_INCOMPLETE_LOGGER: ["The `logger` of a `Kafka` has no `warn` method.", "Add the method."],
   NARU_INSECURE_LISTENER: [

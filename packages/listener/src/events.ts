@@ -11,7 +11,7 @@ export interface ListenerEvents {
    */
   readonly assigned: { readonly partitions: readonly TopicPartition[] };
   readonly revoked: { readonly partitions: readonly TopicPartition[] };
-  /** An attempt failed, whether or not the record will be retried. */
+  /** An attempt failed, whether or not it will be retried. A `Hold` with a delay is no failure. */
   readonly failed: {
     readonly record: RawRecord;
     readonly attempt: number;

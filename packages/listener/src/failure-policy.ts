@@ -1,4 +1,5 @@
 import type { FailurePolicy } from "./attempts/attempts.ts";
+import { withHolds } from "./attempts/holds.ts";
 import { RejectHint } from "./attempts/reject-hint.ts";
 import { RetryInPlace } from "./attempts/retry-in-place.ts";
 import type { ContainerOptions } from "./membership/container-options.ts";
@@ -26,7 +27,9 @@ export function failurePolicyOf(
   const { clock } = kafka.runtime;
   const needsReject = forwarding !== undefined && !needsDeadLetters;
   const rejectHint = needsReject ? new RejectHint(logger, clock, completions!) : undefined;
-  return new RetryInPlace({ kafka, logger, events, attempts, backoff, deadLetters, rejectHint });
+  const context = { kafka, logger, events };
+  const inPlace = new RetryInPlace({ ...context, attempts, backoff, deadLetters, rejectHint });
+  return withHolds(inPlace, context, { attempts });
 }
 
 function impliedDeadLetters(

@@ -7,20 +7,24 @@ const HOLD_DELAY = Symbol.for("naru.listener.Hold.delayMs");
 const REJECT = Symbol.for("naru.listener.Reject");
 const SERDE_UNAVAILABLE = Symbol.for("naru.listener.SerdeUnavailable");
 
+/** Holds have no limit of attempts, so a shorter delay could become a busy loop. */
+const HOLD_DELAY_MS_MIN = 100;
+
 /** The options of a `Hold`. */
 export interface HoldOptions {
-  /** Delay in ms before the next attempt, which replaces the backoff. */
+  /** Delay in ms before the next call. Less than 100 counts as 100. The wait uses no attempt. */
   readonly delayMs?: number | undefined;
   /** The error that caused the delay. */
   readonly cause?: unknown;
 }
 
 /**
- * Throw from a handler when a record cannot be processed yet. It counts as a failed attempt but is
- * not logged as an error: `throw new Hold("rate limit")`.
+ * Throw from a handler when a record cannot be processed yet. With `delayMs`, the record waits for
+ * that long and uses no attempt: `throw new Hold("rate limit", { delayMs: 1_000 })`. Without it,
+ * the `Hold` is a failed attempt that logs no warning.
  *
- * Attempts are unlimited by default, and held records can stall their partition with any ordering.
- * If a record may never be ready, throw a `Reject` after a deadline.
+ * Held records can stall their partition with any ordering. If a record may never be ready, throw a
+ * `Reject` after a deadline.
  */
 export class Hold extends Error {
   readonly [HOLD] = true;
@@ -34,7 +38,7 @@ export class Hold extends Error {
 
     checkDelay(delayMs, "The delayMs of a Hold");
     // A symbol, because a subclass may have a `delayMs` with a meaning of its own.
-    Object.defineProperty(this, HOLD_DELAY, { value: delayMs });
+    Object.defineProperty(this, HOLD_DELAY, { value: Math.max(HOLD_DELAY_MS_MIN, delayMs) });
   }
 }
 

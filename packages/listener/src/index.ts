@@ -39,6 +39,7 @@ export type {
 } from "./listener-options.ts";
 export type { Attempt, ListenerRecord, MessageOf, RecordPosition } from "./listener-record.ts";
 export type { OrderingKey } from "./ordering-key.ts";
+export type { RateLimit } from "./rate-limiter.ts";
 export { RecordStream, type OpenRecord } from "./node/record-stream.ts";
 export type { RecordStreamOptions } from "./stream/stream-options.ts";
 export type { DeadLetterRoute, RetryableTopicOptions } from "./retryable-topic-options.ts";

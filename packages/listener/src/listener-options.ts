@@ -4,6 +4,7 @@ import type { DeadLetterTopicOptions } from "./dead-letter-topic-options.ts";
 import type { BatchOptions, ListenerBatch, TopicBatch } from "./listener-batch.ts";
 import type { ListenerRecord, MessageOf } from "./listener-record.ts";
 import type { Ordering, OrderingKey } from "./ordering-key.ts";
+import type { RateLimit } from "./rate-limiter.ts";
 import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
 
 /** Called for each record. The record counts as processed when the returned promise resolves. */
@@ -69,6 +70,16 @@ export interface ListenerOptions {
    * requires `ordering: "key"`. If it throws, the record is treated like a poison pill.
    */
   readonly orderingKey?: OrderingKey | undefined;
+  /**
+   * Limits the handler calls that this listener starts in this process, including retries. They
+   * are spread evenly: `{ calls: 10, perMs: 1_000 }` starts one about every 100 ms.
+   */
+  readonly rateLimit?: RateLimit | undefined;
+  /**
+   * Delivers each record no earlier than this many milliseconds after its timestamp. The waiting
+   * records stay in the topic. Requires a consumer group.
+   */
+  readonly delayMs?: number | undefined;
   readonly retry?: RetryOptions | undefined;
   /** Non-blocking retries. Failed records go to retry topics while the partition continues. */
   readonly retryableTopic?: RetryableTopicOptions | undefined;

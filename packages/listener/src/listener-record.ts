@@ -8,7 +8,7 @@ export interface RecordPosition extends TopicPartition {
 
 /** The fields that a listener adds to a consumed record. */
 export interface Attempt {
-  /** The attempt number for this record in the listener's group, starting at 1. */
+  /** The number of this call for the record, starting at 1. It also counts held calls. */
   readonly attempt: number;
   /** The number of times that a share group has acquired the record. undefined in other groups. */
   readonly deliveryCount?: number | undefined;

@@ -12,7 +12,7 @@ export interface StuckPartition extends TopicPartition {
   /** Offset of the first such record. */
   readonly offset: number;
   readonly attempt: number;
-  /** Time since its first attempt began. */
+  /** Time since its first attempt began, or since its last `Hold` was due. */
   readonly durationMs: number;
 }
 
@@ -38,7 +38,7 @@ export interface PartitionLag extends TopicPartition {
 export interface ListenerLoad {
   /** The number of handler calls in progress. A batch counts once. */
   readonly runningHandlers: number;
-  /** The number of queued records that wait for a handler, an earlier record or a retry. */
+  /** The queued records that wait for a handler, an earlier record, a retry or a delay. */
   readonly waitingRecords: number;
   /** Only with `ordering: "key"` or `"none"`. Excludes paused and stopped partitions. */
   readonly limitedPartitions: readonly LimitedPartition[];
@@ -66,6 +66,8 @@ export interface ListenerState extends Partial<ListenerLoad> {
   readonly assignedPartitions: readonly TopicPartition[];
   /** Assigned partitions that the application has paused. */
   readonly pausedPartitions: readonly TopicPartition[];
+  /** The remaining time of `pauseFor`. Set only during such a pause. */
+  readonly pausedForMs?: number;
   readonly stoppedPartitions: readonly StoppedPartition[];
   /** Excludes paused and stopped partitions. Always set by `state()`. */
   readonly stuckPartitions?: readonly StuckPartition[];

@@ -6,6 +6,7 @@ import { createHandlerCall, type AnyHandler } from "./attempts/handler-call.ts";
 import { withHandlerTimeout } from "./attempts/handler-timeout.ts";
 import { createBatchCall } from "./batches/batch-call.ts";
 import { blockageError, stoppedPartitionsOf } from "./blocked-work.ts";
+import { checkRetention } from "./check-retention.ts";
 import { checkDelay } from "./delay.ts";
 import type { Delivery } from "./delivery/delivery.ts";
 import { Emitter, type ListenerEvents } from "./events.ts";
@@ -18,6 +19,7 @@ import type { ContainerOptions } from "./membership/container-options.ts";
 import { ListenerContainer, type Container } from "./membership/listener-container.ts";
 import { nameOf } from "./membership/partition-workers.ts";
 import { withOrderingKeyErrors } from "./ordering-key.ts";
+import { RateLimiter } from "./rate-limiter.ts";
 import { RecordProcessing, type HandlerSpec } from "./record-processing.ts";
 import { RetryContainers } from "./retry-containers.ts";
 import { Completions } from "./delivery/completions.ts";
@@ -77,7 +79,7 @@ export class Listener {
       for (const container of this.#containers) container.onTimedPauseEnded();
     });
     this.#metrics = new LoadMetrics(settings, {
-      load: () => this.#load(),
+      state: () => this.state(),
       lag: () => this.lag(),
       groupOf: this.#groupOf,
     });
@@ -86,9 +88,12 @@ export class Listener {
 
     const container = this.#containerOptions();
     this.#module = typeof handler === "function" ? undefined : this.#loadModule(handler);
+    const handle = this.#module?.handle ?? (handler as AnyHandler);
     const call = this.#instrument(
-      this.#createCall(this.#module?.handle ?? (handler as AnyHandler)),
-      { isOrdered: settings.ordering !== "none" },
+      this.#createCall(container.rateLimiter?.respacing(handle) ?? handle),
+      {
+        isOrdered: settings.ordering !== "none",
+      },
     );
 
     this.#retries =
@@ -138,6 +143,7 @@ export class Listener {
       pausedPartitions: workers
         .filter((each) => each.isPaused && !each.stoppedBy)
         .map(topicPartitionOf),
+      ...(this.#timedPause.isActive && { pausedForMs: this.#timedPause.remainingMs }),
       stoppedPartitions: containers.flatMap(stoppedPartitionsOf),
       stuckPartitions: this.#monitor.stuckPartitions().filter((each) => !paused.has(nameOf(each))),
       ...this.#load(),
@@ -189,7 +195,9 @@ export class Listener {
 
     try {
       await this.#start(stopCount);
-      if (this.#stopCount === stopCount) this.#status = "running";
+      if (this.#stopCount !== stopCount) return;
+      this.#status = "running";
+      void checkRetention(this.#kafka, this.#logger, this.settings);
     } catch (error) {
       if (this.#stopCount === stopCount) {
         this.#status = "failed";
@@ -285,7 +293,7 @@ export class Listener {
 
   #containerOptions(): Omit<ContainerOptions, "process"> {
     const { settings } = this;
-    const { topics, consumer, groupId, orderingKey, batch: isBatch = false } = settings;
+    const { topics, consumer, groupId, orderingKey, rateLimit, batch: isBatch = false } = settings;
     // The other half of the buffer is for the retry and dead-letter topics.
     const memoryShare = (settings.retryableTopic ?? settings.dltHandler) === undefined ? 1 : 0.5;
     return {
@@ -305,6 +313,8 @@ export class Listener {
       transactions: this.#processing.transactions,
       completions: new Completions(),
       timedPause: this.#timedPause,
+      rateLimiter: rateLimit && new RateLimiter(rateLimit, this.#kafka.runtime.clock),
+      delayMs: settings.delayMs,
       events: this.#events,
     };
   }
@@ -318,6 +328,7 @@ export class Listener {
       idleAfterMs,
       stuckAfterMs,
       unprocessed: () => this.#unprocessed(),
+      hasDelayedRecords: () => Boolean(this.settings.delayMs) && this.#load().waitingRecords > 0,
       blockageOf: (delivery) =>
         this.#source instanceof ShareContainer ? this.#source.blockageOf(delivery) : undefined,
     });

@@ -1,4 +1,5 @@
 import type { Clock, Timer } from "@naru/runtime";
+import type { WorkItem } from "./delivery/work-item.ts";
 
 /** A limit on the handler calls that a listener starts in one process. */
 export interface RateLimit {
@@ -14,10 +15,11 @@ const MARGIN = { ratio: 0.02, msMax: 100 };
 export class RateLimiter {
   readonly #clock: Clock;
   readonly #intervalMs: number;
-  readonly #catchUpMsMax: number;
+  readonly #marginMs: number;
   /** In the order of their next turn. */
   readonly #waiters = new Set<() => void>();
   #nextMs = -Infinity;
+  #nextRespacedMs = -Infinity;
   /** How late the last timer was. Above 1,000 calls a second, each tick must start several. */
   #catchUpMs = 0;
   #timer: Timer | undefined;
@@ -26,7 +28,7 @@ export class RateLimiter {
     const marginMs = Math.min(perMs * MARGIN.ratio, MARGIN.msMax);
     this.#clock = clock;
     this.#intervalMs = (perMs + marginMs) / calls;
-    this.#catchUpMsMax = marginMs / 2;
+    this.#marginMs = marginMs;
   }
 
   /** Returns whether a call may start now. If not, `waiter` is called when it has its turn. */
@@ -43,6 +45,35 @@ export class RateLimiter {
     this.#nextMs = Math.max(this.#nextMs, startMs - this.#catchUpMs) + this.#intervalMs;
   }
 
+  /** Wraps a processing step, which counts if it begins an attempt. Others call no handler. */
+  counting<Args extends [WorkItem, ...unknown[]], Result>(
+    process: (...args: Args) => Result,
+  ): (...args: Args) => Result {
+    return (...args) => {
+      const { callCount } = args[0];
+      this.count(this.#clock.monotonicMs());
+      const result = process(...args);
+      if (args[0].callCount === callCount) this.#nextMs -= this.#intervalMs;
+      return result;
+    };
+  }
+
+  /**
+   * Wraps a handler to keep its calls apart if they have caught up with each other since they were
+   * counted, as they do behind the download of a schema or the start of a transaction.
+   */
+  respacing(handler: (message: never, input: never) => unknown): typeof handler {
+    return (message, input: { readonly signal: AbortSignal }) => {
+      const nowMs = this.#clock.monotonicMs();
+      const waitMs = this.#nextRespacedMs - this.#marginMs - nowMs;
+      this.#nextRespacedMs = Math.max(this.#nextRespacedMs, nowMs) + this.#intervalMs;
+      if (waitMs <= 0) return handler(message, input as never);
+
+      this.#nextMs = Math.max(this.#nextMs, this.#nextRespacedMs);
+      return this.#clock.after(waitMs, input.signal).then(() => handler(message, input as never));
+    };
+  }
+
   /** Returns how many calls can start within this time. */
   capacityWithin(durationMs: number): number {
     const waitMs = Math.max(0, this.#nextMs - this.#clock.monotonicMs());
@@ -53,7 +84,7 @@ export class RateLimiter {
     return this.#waiters.has(waiter);
   }
 
-  /** Removes a waiter. The timer of the last one would keep the process alive. */
+  /** Removes a waiter, and cancels the timer of the last one. */
   cancel(waiter: () => void): void {
     this.#waiters.delete(waiter);
     if (this.#waiters.size > 0) return;
@@ -69,10 +100,10 @@ export class RateLimiter {
 
   #wakeWaiters(): void {
     const lateMs = this.#clock.monotonicMs() - this.#nextMs;
-    this.#catchUpMs = Math.max(0, Math.min(lateMs, this.#catchUpMsMax));
+    this.#catchUpMs = Math.max(0, Math.min(lateMs, this.#marginMs / 2));
     this.#timer = undefined;
 
-    for (const waiter of [...this.#waiters]) {
+    for (const waiter of Array.from(this.#waiters)) {
       if (this.#clock.monotonicMs() < this.#nextMs) break;
       if (this.#waiters.delete(waiter)) waiter();
     }

@@ -9,7 +9,7 @@ import {
   type GroupTopics,
 } from "./retry-topics/commit-positions.ts";
 import { deadLetterRetries } from "./retry-topics/dead-letter-retries.ts";
-import { ForwardRecord } from "./retry-topics/forward-record.ts";
+import { forwardingPolicy } from "./retry-topics/forward-record.ts";
 import { deadLetterProcessor, retryTopicProcessor } from "./retry-topics/forwarded-records.ts";
 import { findObsoleteTopics } from "./retry-topics/obsolete-topics.ts";
 import { prepareTopics } from "./retry-topics/prepare-topics.ts";
@@ -49,15 +49,15 @@ export class RetryContainers {
   constructor(options: RetryContainersOptions) {
     const { container, settings } = options;
     const { kafka, logger, events } = container;
-    const { dltHandler, groupId = "" } = settings;
+    const { dltHandler, delayMs, groupId = "" } = settings;
     const retryableTopic = chainOptionsOf(settings)!;
 
     this.#options = options;
     this.#sources = settings.topics.names;
     this.#groupId = groupId;
-    this.#topics = new RetryTopics({ kafka, logger, events, groupId, retryableTopic });
+    this.#topics = new RetryTopics({ kafka, logger, events, groupId, retryableTopic, delayMs });
 
-    this.policy = new ForwardRecord(this.#topics, undefined);
+    this.policy = forwardingPolicy(this.#topics, undefined);
     this.retries = this.#topics.chain.retries.map((topic) =>
       this.#createRetryContainer(topic, this.#sources),
     );
@@ -160,13 +160,13 @@ export class RetryContainers {
 
   #createRetryContainer(topic: RetryTopic, sources: readonly string[]): ListenerContainer {
     const { container, call, processing } = this.#options;
-    const { kafka, ordering, isBatch } = container;
-    const policy = new ForwardRecord(this.#topics, topic);
+    const { kafka, ordering, isBatch, rateLimiter } = container;
+    const policy = forwardingPolicy(this.#topics, topic);
     const process = retryTopicProcessor(
       { clock: kafka.runtime.clock, groupId: this.#groupId, topic },
       processing.create({ call, isBatch, policy }).process,
     );
-    return this.#createContainer(topic.suffix, sources, ordering, process);
+    return this.#createContainer(topic.suffix, sources, { ordering, process, rateLimiter });
   }
 
   #createDeadLetterContainers(handler: AnyHandler): ListenerContainer[] {
@@ -183,15 +183,14 @@ export class RetryContainers {
     // partition ordering.
     const ordering = processing.transactions === undefined ? "none" : "partition";
     return this.#topics.chain.deadLetters.map(({ suffix }) =>
-      this.#createContainer(suffix, this.#sources, ordering, process),
+      this.#createContainer(suffix, this.#sources, { ordering, process, rateLimiter: undefined }),
     );
   }
 
   #createContainer(
     suffix: string,
     sources: readonly string[],
-    ordering: ContainerOptions["ordering"],
-    process: ContainerOptions["process"],
+    processing: Pick<ContainerOptions, "ordering" | "process" | "rateLimiter">,
   ): ListenerContainer {
     const { container, settings } = this.#options;
     const { retries, deadLetters } = this.#topics.chain;
@@ -216,8 +215,8 @@ export class RetryContainers {
       completions: undefined,
       maxBufferedBytes: container.maxBufferedBytes / count,
       memoryShare: container.memoryShare / count,
-      ordering,
-      process,
+      delayMs: undefined,
+      ...processing,
     });
   }
 }

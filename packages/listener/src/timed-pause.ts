@@ -16,6 +16,10 @@ export class TimedPause {
     return this.#timer !== undefined;
   }
 
+  get remainingMs(): number {
+    return this.isActive ? Math.max(1, Math.ceil(this.#endMs - this.#clock.monotonicMs())) : 0;
+  }
+
   /** Starts the pause, or extends it. It is never shortened. */
   extend(durationMs: number): void {
     const endMs = this.#clock.monotonicMs() + durationMs;

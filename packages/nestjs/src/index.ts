@@ -16,6 +16,7 @@ export type {
   ListenerRecord,
   ListenerState,
   OrderingKey,
+  RateLimit,
   RetryableTopicOptions,
   TopicBatch,
   TransactionTemplate,

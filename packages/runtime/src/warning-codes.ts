@@ -25,6 +25,7 @@ export const warningCodes = {
   NARU_HANDLER_WITHOUT_HEARTBEAT: {
     oncePer: "consumer, and again for a call that takes twice as long as any that has returned",
   },
+  NARU_HOLDS_PASS_ATTEMPTS: { oncePer: "listener" },
   NARU_INCOMPLETE_LOGGER: {},
   NARU_INSECURE_LISTENER: {},
   NARU_JSON_FIELD_DROPPED: { oncePer: "topic and field" },

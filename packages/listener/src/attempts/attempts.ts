@@ -18,6 +18,8 @@ export interface FailurePolicy {
   failed(delivery: Delivery, thrown: unknown): FailureOutcome | Promise<FailureOutcome>;
   /** Returns the delay after a failed attempt. Absent if failed records do not wait in place. */
   readonly backoffAfter?: ((attempt: number) => number) | undefined;
+  /** Whether `record.failure` stays the error that the record arrived with. */
+  readonly keepsFailure?: boolean;
 }
 
 /** Processes a delivery: makes one attempt, and applies the failure policy if it fails. */

@@ -54,7 +54,8 @@ export class BatchFailures {
     // Each half that contains a hanging record would wait for the timeout again.
     if (failureOf(thrown).name === "TimeoutError") {
       for (const member of work.members ?? []) member.history = member.history.afterTimeout();
-      return this.#retrySingly(work, thrown, this.#policy.backoffAfter?.(work.attempt) ?? 0);
+      const backoffMs = this.#policy.backoffAfter?.(work.usedAttempts + 1) ?? 0;
+      return this.#retrySingly(work, thrown, backoffMs);
     }
 
     return this.#options.mayHalve ? this.#halve(work, thrown) : this.#retrySingly(work, thrown, 0);
@@ -108,7 +109,8 @@ export class BatchFailures {
   #retrySingly(batch: Work, thrown: unknown, delayMs: number): readonly FailedRecord[] {
     this.#log(batch, thrown, `one record at a time${delayMs > 0 ? `, in ${delayMs} ms` : ""}`);
 
-    const redelivery = { retryAtMs: this.#options.clock.monotonicMs() + delayMs };
+    const retryAtMs = this.#options.clock.monotonicMs() + delayMs;
+    const redelivery = { retryAtMs, isRequested: holdDelayOf(thrown) !== undefined };
     return splitByRecord(batch).map((delivery) => ({ delivery, thrown, redelivery }));
   }
 
@@ -129,9 +131,9 @@ function isDeferral(thrown: unknown): boolean {
 }
 
 /** Members are regrouped for their retries, so one held record could use the attempts of all. */
-function hasFailedMember({ members, usedAttempts }: Work): boolean {
+function hasFailedMember({ members, pastAttempts }: Work): boolean {
   if (members === undefined) return false;
-  return usedAttempts > 0 || members.some(({ history }) => history.state !== "clean");
+  return pastAttempts > 0 || members.some(({ history }) => history.state !== "clean");
 }
 
 /** Passes every record to the failure policy. */

@@ -32,7 +32,7 @@ export function countingAttempts(
 
   const failed: FailurePolicy["failed"] = (delivery, thrown) => {
     if (!isOutage(thrown)) {
-      delivery.useAttempt();
+      delivery.endAttempt();
       return policy.failed(delivery, thrown);
     }
 

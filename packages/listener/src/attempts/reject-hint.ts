@@ -34,15 +34,16 @@ export class RejectHint {
     const nowMs = this.#clock.monotonicMs();
     const { firstMs, besideSuccessCount } = this.#count(delivery, nowMs);
 
-    const { record, attempt } = delivery;
-    const keepsFailing = attempt >= FAILING.attemptCount && nowMs - firstMs >= FAILING.durationMs;
+    const { record, usedAttempts } = delivery;
+    const keepsFailing =
+      usedAttempts >= FAILING.attemptCount && nowMs - firstMs >= FAILING.durationMs;
     if (!keepsFailing || besideSuccessCount < BESIDE_SUCCESS_COUNT_MIN) return;
 
     advise(
       this.#owner,
       "NARU_RECORD_KEEPS_FAILING",
       `listener: ${record.topic}-${record.partition} at offset ${record.offset} has failed ` +
-        `${attempt} times, while other records succeeded. With deadLetterTopic, it is retried ` +
+        `${usedAttempts} times, while other records succeeded. With deadLetterTopic, it is retried ` +
         "until the handler succeeds or throws a Reject. If a retry cannot fix this error, throw " +
         "a Reject for it, which moves the record to the dead-letter topic.",
     );

@@ -3,7 +3,7 @@ import { delayBefore, withJitter, type Backoff } from "../backoff.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
 import type { Verdict } from "../delivery/outcome.ts";
-import { holdDelayOf, isHold, isReject } from "../hold-and-reject.ts";
+import { isHold, isReject } from "../hold-and-reject.ts";
 import type { ListenerContext } from "../listener-context.ts";
 import type { RetryOptions } from "../listener-options.ts";
 import type { FailureOutcome, FailurePolicy } from "./attempts.ts";
@@ -31,7 +31,7 @@ export class RetryInPlace implements FailurePolicy {
 
   failed(delivery: Delivery, thrown: unknown): FailureOutcome | Promise<FailureOutcome> {
     const { attempts = Infinity, deadLetters } = this.#options;
-    const isFinal = delivery.attempt >= attempts || isReject(thrown);
+    const isFinal = delivery.usedAttempts >= attempts || isReject(thrown);
     return isFinal && deadLetters !== undefined
       ? deadLetters.failed(delivery, thrown)
       : this.#verdictOn(delivery, thrown);
@@ -57,17 +57,13 @@ export class RetryInPlace implements FailurePolicy {
       return "stop";
     }
 
-    const heldMs = holdDelayOf(thrown);
-    const delayMs = heldMs ?? this.backoffAfter(attempt);
+    const delayMs = this.backoffAfter(delivery.usedAttempts);
     if (!isHold(thrown)) {
       const text = `${location} failed and will be retried in ${delayMs} ms: ${message}`;
       logger.summarized("warn", `retry after ${error.name}`, text, thrown);
       rejectHint?.onFailure(delivery);
     }
     events.emit("retried", { record, attempt: attempt + 1, delayMs, topic: undefined });
-    return {
-      retryAtMs: kafka.runtime.clock.monotonicMs() + delayMs,
-      ...(heldMs !== undefined && { isRequested: true }),
-    };
+    return { retryAtMs: kafka.runtime.clock.monotonicMs() + delayMs };
   }
 }

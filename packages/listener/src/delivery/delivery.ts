@@ -73,6 +73,8 @@ export class Delivery extends WorkItem {
   /** When it first had to wait for a retry, and when its latest is due. Both are monotonic. */
   declare failedMs?: number | undefined;
   declare retryAtMs?: number | undefined;
+  /** When its latest `Hold` with a delay is due, in monotonic milliseconds. */
+  declare heldUntilMs?: number | undefined;
   /** Why its dead letter cannot be written until an operator acts. */
   declare stopReason?: string | undefined;
   /** With transactions: how many forms of its copy were rejected. */
@@ -104,6 +106,11 @@ export class Delivery extends WorkItem {
     this.batch = batch;
     this.nextOffset = nextOffset;
   }
+
+  /** The time from which it can become stuck, or -1 before its first attempt. */
+  get overdueFromMs(): number {
+    return this.beganMs < 0 ? -1 : (this.heldUntilMs ?? this.beganMs);
+  }
 }
 
 /** A `RunningBatch`. */
@@ -133,13 +140,13 @@ export function splitByRecord(work: Delivery | HasMembers): readonly Delivery[] 
 /** Splits a batch before each of these record indexes, keeping the attempt count. */
 export function splitAt(delivery: Delivery, indexes: readonly number[]): Delivery[] {
   const records = recordsOf(delivery);
-  const { usedAttempts, isCounted } = delivery;
+  const { pastAttempts, holdCount, isCounted } = delivery;
   let { previousEnd, previousEpoch } = delivery;
 
   return [0, ...indexes].map((from, at) => {
     const last = records[(indexes[at] ?? records.length) - 1]!;
     const part = new Delivery(records[from]!, delivery.batch, last.offset + 1);
-    Object.assign(part, { previousEnd, previousEpoch, usedAttempts, isCounted });
+    Object.assign(part, { previousEnd, previousEpoch, pastAttempts, holdCount, isCounted });
     [previousEnd, previousEpoch] = [part.nextOffset, last.leaderEpoch];
     return part;
   });

@@ -16,12 +16,13 @@ export class RunningBatch<Owner = unknown> extends WorkItem {
 
   constructor(parts: ReadonlyMap<Owner, readonly Delivery[]>) {
     const lists = [...parts.values()];
-    const { record, usedAttempts, failure, beganMs } = lists[0]![0]!;
+    const { record, pastAttempts, holdCount, failure, beganMs } = lists[0]![0]!;
     super(record);
 
     this.parts = parts;
     this.members = lists.length === 1 ? lists[0]! : lists.flat();
-    this.usedAttempts = usedAttempts;
+    this.pastAttempts = pastAttempts;
+    this.holdCount = holdCount;
     this.failure = failure;
     this.beganMs = beganMs;
   }

@@ -25,13 +25,15 @@ export abstract class WorkItem {
   readonly record: RawRecord;
   /** The position of the original record. Set only for a record of a retry topic. */
   declare origin?: Pick<RawRecord, "topic" | "partition" | "offset">;
-  /** The number of failures that have counted against its limit of attempts. */
-  usedAttempts = 0;
+  /** The number of attempts that have failed or were held. */
+  pastAttempts = 0;
+  /** Those of them that ended in a `Hold` with a delay. */
+  holdCount = 0;
   /** The number of the running attempt, or of the last one. */
   attempt = 1;
   /** Identifies the current handler call. It also counts the calls that use no attempt. */
   callCount = 0;
-  /** The error of the last attempt that was used. */
+  /** The error of the last attempt that has ended. */
   failure: Failure | undefined;
   /** The transaction of the running attempt. Read it before any await, as attempts can overlap. */
   transaction: AttemptTransaction | undefined;
@@ -48,6 +50,11 @@ export abstract class WorkItem {
 
   constructor(record: RawRecord) {
     this.record = record;
+  }
+
+  /** The number of failures, which count toward the limit of attempts and the backoff. */
+  get usedAttempts(): number {
+    return this.pastAttempts - this.holdCount;
   }
 
   /** The topic that the handler sees, which is the source of a retry topic. */
@@ -67,18 +74,18 @@ export abstract class WorkItem {
     return callCount === this.callCount ? this.signal : AbortSignal.abort();
   }
 
-  /** Starts a handler call, with a new signal. It repeats an attempt that has not been used. */
+  /** Starts a handler call, with a new signal. It repeats an attempt that has not ended. */
   beginAttempt(): void {
-    this.attempt = this.usedAttempts + 1;
+    this.attempt = this.pastAttempts + 1;
     this.callCount += 1;
     this.#abort = undefined;
     this.#abortReason = undefined;
   }
 
-  /** Counts the attempt that has just failed. */
-  useAttempt(): void {
-    this.usedAttempts += 1;
-    this.attempt = this.usedAttempts;
+  /** Counts the attempt that has just failed or was held. */
+  endAttempt(): void {
+    this.pastAttempts += 1;
+    this.attempt = this.pastAttempts;
   }
 
   /** Records the start time of the first attempt. */

@@ -3,6 +3,7 @@ import type { BatchOptions } from "../listener-batch.ts";
 import type { ListenerContext } from "../listener-context.ts";
 import type { OrderingKey, Ordering } from "../ordering-key.ts";
 import type { Completions } from "../delivery/completions.ts";
+import type { RateLimiter } from "../rate-limiter.ts";
 import type { Processors } from "../scheduling/work-queue.ts";
 import type { TimedPause } from "../timed-pause.ts";
 import type { OffsetTransactions } from "./offset-commits.ts";
@@ -32,6 +33,10 @@ export interface ContainerOptions extends ListenerContext, Processors {
   readonly completions?: Completions | undefined;
   /** Shared by all containers of a listener. */
   readonly timedPause?: TimedPause | undefined;
+  /** Shared by the containers that call the listener's handler. */
+  readonly rateLimiter?: RateLimiter | undefined;
+  /** How long after its timestamp each record is due. */
+  readonly delayMs?: number | undefined;
   /** Called when closed workers begin to wait for their deliveries in progress. */
   readonly onDraining?: (() => void) | undefined;
   /** Called when an error that a retry cannot fix closes the consumer. */

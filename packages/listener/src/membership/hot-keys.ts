@@ -20,6 +20,7 @@ const RETRY_MS = { retriable: 500, other: 15_000 };
 interface Workers {
   readonly commits: OffsetCommits | undefined;
   assignedOf(worker: PartitionWorker): AssignedPartition | undefined;
+  receivedTo(worker: PartitionWorker): number;
   boundOf(worker: PartitionWorker): LimitedPartition["bound"] | undefined;
   applyBackpressure(worker: PartitionWorker): void;
   backOff(worker: PartitionWorker, backoffMs: number, reason: string, offset: number): void;
@@ -106,7 +107,8 @@ export class HotKeys {
     keys.batchBytes = assigned.batchBytes;
 
     // Only the consumer's position passes transaction markers and deleted records.
-    const position = worker.offsets.size === 0 ? assigned.position : worker.offsets.position;
+    const position =
+      worker.offsets.size === 0 ? workers.receivedTo(worker) : worker.offsets.position;
     const hasRetired = keys.retireCaughtUp(position);
     const hasIsolated = isStalled && this.#isolate(worker, watched);
     const hasTrimmed = isStalled && keys.trim();

@@ -1,10 +1,11 @@
 import { reasonOf } from "@naru/runtime";
 import type { FailurePolicy } from "../attempts/attempts.ts";
+import { withHolds } from "../attempts/holds.ts";
 import { delayBefore } from "../backoff.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
 import type { Verdict } from "../delivery/outcome.ts";
-import { holdDelayOf, isReject } from "../hold-and-reject.ts";
+import { isReject } from "../hold-and-reject.ts";
 import type { ListenerContext } from "../listener-context.ts";
 import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
 
@@ -19,7 +20,7 @@ export function deadLetterRetries(
   { kafka, logger, events }: ListenerContext,
   dltStrategy: RetryableTopicOptions["dltStrategy"],
 ): FailurePolicy {
-  const failed = ({ record, attempt }: Delivery, thrown: unknown): Verdict => {
+  const failed = ({ record, attempt, usedAttempts }: Delivery, thrown: unknown): Verdict => {
     const error = failureOf(thrown);
     const message = reasonOf(thrown, error.message);
     events.emit("failed", { record, attempt, error });
@@ -29,10 +30,10 @@ export function deadLetterRetries(
       logger.failed("error", text, thrown);
       return "done";
     }
-    const delayMs = holdDelayOf(thrown) ?? delayBefore(attempt + 1, BACKOFF);
+    const delayMs = delayBefore(usedAttempts + 1, BACKOFF);
     const text = `dltHandler failed for ${location} and will be retried in ${delayMs} ms. ${message}`;
     logger.summarized("error", `dltHandler retry after ${error.name}`, text, thrown);
     return { retryAtMs: kafka.runtime.clock.monotonicMs() + delayMs };
   };
-  return { failed };
+  return withHolds({ failed, keepsFailure: true }, { kafka, logger, events });
 }

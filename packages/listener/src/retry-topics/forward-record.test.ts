@@ -7,7 +7,7 @@ import { Hold, Reject } from "../hold-and-reject.ts";
 import { deliveryOf, ListenerScene, recordOf } from "../listener-scene.fixture.ts";
 import type { RetryableTopicOptions } from "../retryable-topic-options.ts";
 import type { PartitionWorker } from "../scheduling/partition-worker.ts";
-import { ForwardRecord } from "./forward-record.ts";
+import { forwardingPolicy } from "./forward-record.ts";
 import { deadLetterProcessor, retryTopicProcessor } from "./forwarded-records.ts";
 import { attemptOf, dueMsOf, type Header } from "./retry-headers.ts";
 import { RetryTopics } from "./retry-topics.ts";
@@ -28,7 +28,7 @@ function setUp(scene: ListenerScene, options: RetryableTopicOptions = {}) {
   const fail = (record: RawRecord, attempt = 1, thrown = error): ForwardedCopy => {
     const from = topics.chain.retries.find(({ suffix }) => record.topic.endsWith(suffix));
     const delivery = Object.assign(deliveryOf(record), { attempt });
-    return new ForwardRecord(topics, from).failed(delivery, thrown) as ForwardedCopy;
+    return forwardingPolicy(topics, from).failed(delivery, thrown) as ForwardedCopy;
   };
   const consumed = ({ record: { topic, headers } }: ForwardedCopy): RawRecord =>
     recordOf({
@@ -137,7 +137,7 @@ function handling(calls: unknown[]) {
   return (delivery: Delivery): "stop" => {
     delivery.beginAttempt();
     calls.push([delivery.attempt, delivery.failure?.message]);
-    delivery.useAttempt();
+    delivery.endAttempt();
     return "stop";
   };
 }

@@ -25,8 +25,8 @@ export function retryTopicProcessor(
     // early.
     const waitMs = dueMs(record, topic.delayMs) + 1 - clock.nowMs();
     if (waitMs > 0) return { retryAtMs: clock.monotonicMs() + waitMs };
-    if (delivery.usedAttempts === 0) {
-      delivery.usedAttempts = attemptOf(record) - 1;
+    if (delivery.pastAttempts === 0) {
+      delivery.pastAttempts = attemptOf(record) - 1;
       delivery.origin = originOf(record, topic.suffix);
       readFailure(delivery);
     }

@@ -50,9 +50,9 @@ export class ImpliedDeadLetters implements FailurePolicy {
   }
 
   failed(delivery: Delivery, thrown: unknown): ForwardedCopy {
-    const { record, attempt } = delivery;
+    const { record, attempt, usedAttempts } = delivery;
     const decide = (): RoutingDecision =>
-      this.#topics.decide(record, { from: undefined, attempt, thrown });
+      this.#topics.decide(record, { from: undefined, attempt: usedAttempts, thrown });
 
     const decision = decide();
     const { topic } = decision.copy as { readonly topic: string };

@@ -14,6 +14,8 @@ export interface RetryTopicsOptions extends ListenerContext {
   /** The group of the source topic. The chain's groups append their topic's suffix to it. */
   readonly groupId: string;
   readonly retryableTopic: RetryableTopicOptions;
+  /** The listener's delay, which does not count toward the timeout. */
+  readonly delayMs?: number | undefined;
 }
 
 /** The routing decision for a failed record. */
@@ -49,7 +51,7 @@ export class RetryTopics {
     const { from, attempt, thrown } = failedAttempt;
 
     const nowMs = clock.nowMs();
-    const ageMs = nowMs - (from === undefined ? record.timestamp : firstWrittenMs(record));
+    const ageMs = this.#ageOf(record, from);
     const next = route(this.chain, retryableTopic, { from, attempt, thrown, ageMs });
 
     const failure = failureOf(thrown);
@@ -74,6 +76,11 @@ export class RetryTopics {
     return { ...decision, copy: { topic, partition, key, value, headers } };
   }
 
+  /** Returns whether a record is older than `retryableTopic.timeout`. */
+  hasExpired(record: RawRecord, from: RetryTopic | undefined): boolean {
+    return this.#ageOf(record, from) > (this.options.retryableTopic.timeout ?? Infinity);
+  }
+
   /** Logs the outcome and emits its event. Called after the copy is written. */
   report({ record, thrown, failure, attempt, isDead, delayMs, copy }: RoutingDecision): void {
     const { events, logger } = this.options;
@@ -91,6 +98,12 @@ export class RetryTopics {
 
     if (isDead) events.emit("dead", { record, error: failure, topic: copy?.topic });
     else events.emit("retried", { record, attempt: attempt + 1, delayMs, topic: copy?.topic });
+  }
+
+  #ageOf(record: RawRecord, from: RetryTopic | undefined): number {
+    const { kafka, delayMs = 0 } = this.options;
+    const writtenMs = from === undefined ? record.timestamp : firstWrittenMs(record);
+    return kafka.runtime.clock.nowMs() - writtenMs - delayMs;
   }
 
   /** Keeps the partition number, as Spring does. If it does not exist, the producer chooses one. */

@@ -10,7 +10,7 @@ export interface FailedAttempt {
   /** The attempt number, starting at 1. */
   readonly attempt: number;
   readonly thrown: unknown;
-  /** Milliseconds since the record was first written. */
+  /** Milliseconds since the record was first written, less the listener's delay. */
   readonly ageMs: number;
 }
 

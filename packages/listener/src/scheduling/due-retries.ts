@@ -6,6 +6,8 @@ import type { PartitionWorker } from "./partition-worker.ts";
 
 /** The part of the concurrency slots that retries may use. */
 export const RETRY_SLOT_RATIO = 3 / 4;
+/** Gives retries the same part of the calls when a rate limit, not the slots, is the bound. */
+export const RETRY_STREAK_MAX = RETRY_SLOT_RATIO / (1 - RETRY_SLOT_RATIO);
 
 /**
  * Admits retries whose backoff has ended, round-robin by partition and up to a limit at a time.

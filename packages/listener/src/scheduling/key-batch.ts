@@ -102,12 +102,12 @@ export function startMembers(
  * outage, the whole buffer would otherwise be retried one record at a time.
  */
 export function takeRetryBatch(due: Fifo<Delivery>, recordCountMax: number): Delivery[] {
-  const { usedAttempts, failure, history } = due.peek()!;
+  const { pastAttempts, failure, history } = due.peek()!;
   const batch = new KeyBatch(recordCountMax);
   const mayJoin = (each: Delivery): boolean =>
     batch.accepts(each) &&
     each.failureOutcome === undefined &&
-    each.usedAttempts === usedAttempts &&
+    each.pastAttempts === pastAttempts &&
     each.failure?.name === failure?.name;
 
   if (history.sizeMax === 1 || !mayJoin(due.peek()!)) return [due.shift()!];

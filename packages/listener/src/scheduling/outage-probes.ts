@@ -45,7 +45,7 @@ export class OutageProbes {
       this.#needsProbe = false;
     } else if (work.members !== undefined) {
       this.#needsProbe = true;
-    } else if (work.usedAttempts === 1 && work.history.mayProbe) {
+    } else if (work.pastAttempts === 1 && work.history.mayProbe) {
       // The delay of a `Hold` applies only to its own record.
       const hasBackoff =
         typeof outcome === "object" && "retryAtMs" in outcome && !outcome.isRequested;

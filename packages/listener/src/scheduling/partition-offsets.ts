@@ -3,7 +3,9 @@ import {
   encodeOffsetMetadata,
   METADATA_SPAN,
   withTopicIds,
+  withWait,
   type KeyPosition,
+  type PartitionWait,
 } from "@naru/client/parts";
 import { assert } from "@naru/runtime";
 import { Delivery, recordsOf, type RawRecord } from "../delivery/delivery.ts";
@@ -35,6 +37,8 @@ export class PartitionOffsets {
   keyPositions = (): readonly KeyPosition[] => [];
   /** Set if transactions commit the progress, because they identify a topic only by its name. */
   topicIds: Parameters<typeof withTopicIds>[1] | undefined;
+  /** Published with the progress, for the lag monitor. */
+  wait: PartitionWait | undefined;
   readonly #limitsMetadata: boolean;
   #metadataBudget: MetadataBudget | undefined;
   #inherited = new InheritedRanges();
@@ -212,7 +216,7 @@ export class PartitionOffsets {
   /** Returns the progress. The position may be past the last record, after markers or aborts. */
   progress(position = this.#position, metadataLengthMax?: number, topicId?: string): Progress {
     const progress = progressAt(this.restartPosition(position), metadataLengthMax, topicId);
-    return this.#withTopicIds(progress, metadataLengthMax);
+    return this.#annotated(progress, metadataLengthMax);
   }
 
   /** Returns the progress once only `remaining` of this delivery is unprocessed. */
@@ -220,12 +224,15 @@ export class PartitionOffsets {
     const unprocessed = [...this.unprocessed()].flatMap((each) =>
       each === delivery ? remaining : [each],
     );
-    return this.#withTopicIds(progressAt(this.#restartOf(unprocessed, this.#position)));
+    return this.#annotated(progressAt(this.#restartOf(unprocessed, this.#position)));
   }
 
-  #withTopicIds(progress: Progress, metadataLengthMax?: number): Progress {
-    if (this.topicIds === undefined) return progress;
-    return { ...progress, metadata: withTopicIds(progress, this.topicIds, metadataLengthMax) };
+  #annotated(progress: Progress, lengthMax?: number): Progress {
+    const { topicIds, wait } = this;
+    let { metadata } = progress;
+    if (topicIds !== undefined) metadata = withTopicIds(progress, topicIds, lengthMax);
+    if (wait !== undefined) metadata = withWait({ ...progress, metadata }, wait, lengthMax);
+    return { ...progress, metadata };
   }
 
   /** Returns where another worker continues, given the consumer's position. */

@@ -4,12 +4,14 @@ import type { BatchMemory, Delivery } from "../delivery/delivery.ts";
 import type { Work } from "../delivery/running-batch.ts";
 import type { Ordering, OrderingKey } from "../ordering-key.ts";
 import type { Completions } from "../delivery/completions.ts";
+import type { DelayedRecords } from "./delayed-records.ts";
 import { IsolatedKeys } from "./hot-keys/isolated-keys.ts";
 import { keysPerBatch, startMembers, type KeyBatch, type KeyBatchLimits } from "./key-batch.ts";
 import { Lanes } from "./lanes.ts";
 import { OutageProbes } from "./outage-probes.ts";
 import { PartitionOffsets } from "./partition-offsets.ts";
 import { NO_SOURCE, type PartitionSource } from "./partition-source.ts";
+import type { PublishedWaits } from "./published-waits.ts";
 import type { QueuedBatch } from "./queued-batch.ts";
 import { ReadyDeliveries } from "./ready-deliveries.ts";
 import {
@@ -30,6 +32,9 @@ export interface WorkerOptions {
   /** Set with `keyBatches`. The partitions of a topic share their probes. */
   readonly probes?: OutageProbes | undefined;
   readonly completions?: Completions | undefined;
+  readonly delayed?: DelayedRecords | undefined;
+  /** The number of consecutive retries after which a first attempt goes first. */
+  readonly retryStreakMax?: number | undefined;
 }
 
 /**
@@ -54,6 +59,10 @@ export class PartitionWorker implements TopicPartition {
   readonly lanes: Lanes;
   /** Set with `keyBatches`. */
   readonly probes: OutageProbes | undefined;
+  /** Set with `delayMs`. Its records have not been received yet, but use the partition's memory. */
+  readonly delayed: DelayedRecords | undefined;
+  /** Set with `delayMs`, and once a record has been held. */
+  waits: PublishedWaits | undefined;
   /** Set by `openIsolatedKeys`. */
   isolatedKeys: IsolatedKeys | undefined;
   /** While true, no delivery is started. */
@@ -71,6 +80,8 @@ export class PartitionWorker implements TopicPartition {
   /** Kept apart from first attempts, because retries never wait for offset metadata. */
   readonly #readyRetries = new ReadyDeliveries<Work<PartitionWorker>>();
   readonly #completions: Completions | undefined;
+  readonly #retryStreakMax: number;
+  #retryStreak = 0;
   #inProgress = 0;
   #lastQueuedMs = 0;
   #isClosed = false;
@@ -89,6 +100,8 @@ export class PartitionWorker implements TopicPartition {
     this.#ordering = ordering;
     this.keyBatches = keyBatches;
     this.#completions = options.completions;
+    this.delayed = options.delayed;
+    this.#retryStreakMax = options.retryStreakMax ?? Infinity;
     this.probes = keyBatches && (options.probes ?? new OutageProbes());
     this.offsets = new PartitionOffsets({
       limitsMetadata: ordering !== "partition" && !hasOpenRecords,
@@ -105,7 +118,7 @@ export class PartitionWorker implements TopicPartition {
 
   /** The memory that the deliveries and queued batches use, in bytes. */
   get bytes(): number {
-    return this.#memory.bytes;
+    return this.#memory.bytes + (this.delayed?.bytes ?? 0);
   }
 
   /** Whether all records have left the queue, although later ones could start before them. */
@@ -127,7 +140,8 @@ export class PartitionWorker implements TopicPartition {
 
   /** The number of records that have no delivery yet. */
   get queuedCount(): number {
-    return [...this.#queued].reduce((sum, { remainingCount }) => sum + remainingCount, 0);
+    const delayedCount = this.delayed?.count ?? 0;
+    return [...this.#queued].reduce((sum, each) => sum + each.remainingCount, delayedCount);
   }
 
   /** The number of deliveries that a handler is processing. */
@@ -215,8 +229,11 @@ export class PartitionWorker implements TopicPartition {
 
   /** Marks the next ready work as in progress. A batch's first attempts use `startMembers`. */
   take(): Work<PartitionWorker> | undefined {
-    const work = this.#nextReady()?.shift();
+    const ready = this.#nextReady();
+    const work = ready?.shift();
     if (work === undefined) return undefined;
+
+    this.#retryStreak = ready === this.#ready ? 0 : this.#retryStreak + 1;
 
     // Mark: retries share a batch
     if (work.members !== undefined) for (const member of work.members) this.#start(member);
@@ -246,6 +263,7 @@ export class PartitionWorker implements TopicPartition {
       start: (each) => this.#start(each),
     });
 
+    if (members.length > 0) this.#retryStreak = 0;
     if (members.length > 0 && this.isDrained) this.source.onDrained();
     return members;
   }
@@ -320,6 +338,7 @@ export class PartitionWorker implements TopicPartition {
   /** Drops waiting deliveries and starts no more. Resolves when none is in progress. */
   close(): Promise<void> {
     this.#isClosed = true;
+    this.delayed?.close();
     for (const delivery of this.unprocessed()) delivery.retryTimer?.cancel();
 
     if (this.#inProgress === 0) return Promise.resolve();
@@ -413,9 +432,13 @@ export class PartitionWorker implements TopicPartition {
     const retry = this.#readyRetries.peek();
     const isNextFirst =
       next !== undefined &&
-      (next.nextOffset < (retry?.nextOffset ?? Infinity) || this.probes?.precedesRetries(next));
+      (next.nextOffset < (retry?.nextOffset ?? Infinity) || this.#precedesRetries(next));
     const mayStart = isNextFirst && this.offsets.hasMetadataSpace(next);
     return mayStart ? this.#ready : retry && this.#readyRetries;
+  }
+
+  #precedesRetries(next: Delivery): boolean {
+    return this.#retryStreak >= this.#retryStreakMax || this.probes?.precedesRetries(next) === true;
   }
 }
 

@@ -1,6 +1,6 @@
 import type { Clock } from "@naru/runtime";
 import type { Delivery } from "../delivery/delivery.ts";
-import type { KeyBatchOutcome, Outcome, Verdict } from "../delivery/outcome.ts";
+import type { KeyBatchOutcome, Outcome, Retry, Verdict } from "../delivery/outcome.ts";
 import type { Work } from "../delivery/running-batch.ts";
 import type { DueRetries } from "./due-retries.ts";
 import { firstOfEachKey } from "./key-batch.ts";
@@ -15,6 +15,8 @@ export interface VerdictsOptions {
   readonly onDone: (worker: PartitionWorker) => void;
   /** Called when a delivery cannot continue until an operator acts. */
   readonly onStopped?: ((delivery: Delivery, reason: string) => void) | undefined;
+  /** Called when a delivery begins to wait for the delay of a `Hold`. */
+  readonly onHeld?: ((worker: PartitionWorker, delivery: Delivery) => void) | undefined;
   /** Called when a delivery becomes ready later than the end of its call. */
   readonly fillSlots: () => void;
 }
@@ -107,7 +109,7 @@ export class Verdicts {
     } else {
       worker.park(delivery);
       if (verdict === "stop") stopAt(worker, delivery);
-      else if (verdict !== "redeliver") this.#retryAt(worker, delivery, verdict.retryAtMs);
+      else if (verdict !== "redeliver") this.#applyRetry(worker, delivery, verdict);
       else if (mayRejoinBatch(worker, delivery)) worker.redeliver(delivery);
       else this.#retryAt(worker, delivery, 0);
 
@@ -116,6 +118,14 @@ export class Verdicts {
     }
 
     this.#options.ready.add(worker);
+  }
+
+  #applyRetry(worker: PartitionWorker, delivery: Delivery, retry: Retry): void {
+    this.#retryAt(worker, delivery, retry.retryAtMs);
+    if (retry.isRequested !== true) return;
+
+    delivery.heldUntilMs = retry.retryAtMs;
+    this.#options.onHeld?.(worker, delivery);
   }
 
   #retryAt(worker: PartitionWorker, delivery: Delivery, atMs: number): void {
@@ -127,7 +137,7 @@ export class Verdicts {
     delivery.retryTimer = clock.schedule(Math.max(0, atMs - clock.monotonicMs()), () => {
       delivery.retryTimer = undefined;
       // A record of a retry topic also waits here, before its first attempt.
-      const isFirstAttempt = delivery.usedAttempts === 0 && worker.keyBatches === undefined;
+      const isFirstAttempt = delivery.pastAttempts === 0 && worker.keyBatches === undefined;
       if (isFirstAttempt || dueRetries === undefined) worker.requeue(delivery);
       else dueRetries.add(delivery, worker);
 
@@ -155,5 +165,5 @@ function stopAt(worker: PartitionWorker, delivery: Delivery): void {
 
 /** A batch shares one attempt number, so a record that has failed itself waits with the retries. */
 function mayRejoinBatch({ keyBatches }: PartitionWorker, delivery: Delivery): boolean {
-  return keyBatches !== undefined && delivery.usedAttempts === 0 && !delivery.failureOutcome;
+  return keyBatches !== undefined && delivery.pastAttempts === 0 && !delivery.failureOutcome;
 }

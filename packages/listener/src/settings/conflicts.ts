@@ -125,6 +125,16 @@ const conflictChecks: readonly ConflictCheck[] = [
     return { key: "batch", problem };
   },
 
+  ({ rateLimit }) =>
+    rateLimit && (rateLimit.calls === undefined || rateLimit.perMs === undefined)
+      ? { key: "rateLimit", problem: "rateLimit needs both calls and perMs." }
+      : undefined,
+
+  ({ delayMs, groupId }) =>
+    delayMs && groupId === undefined
+      ? cannotUse("delayMs", "it requires a groupId. Without one, start() waits for every record.")
+      : undefined,
+
   ({ batch, reply }) =>
     batch && reply === true
       ? {
@@ -188,6 +198,9 @@ export function findShareConflicts(
     transactional:
       settings.transactional === true &&
       "acknowledgements cannot be part of a transaction. Use a consumer group.",
+    delayMs:
+      Boolean(settings.delayMs) &&
+      "waiting records would use up their deliveries and the group's locks. Use a consumer group.",
     commitIntervalMs:
       userOptions.commitIntervalMs !== undefined &&
       (settings.retryableTopic ?? settings.dltHandler) === undefined &&

@@ -2,6 +2,7 @@ import type { Backoff } from "../backoff.ts";
 import type { DeadLetterTopicOptions } from "../dead-letter-topic-options.ts";
 import type { BatchOptions } from "../listener-batch.ts";
 import type { ListenerOptions, RetryOptions } from "../listener-options.ts";
+import type { RateLimit } from "../rate-limiter.ts";
 import type { DeadLetterRoute, RetryableTopicOptions } from "../retryable-topic-options.ts";
 import { ISOLATED_KEYS } from "../ordering-key.ts";
 import {
@@ -89,6 +90,8 @@ export const listenerRules: OptionRules<ListenerOptions> = {
   ordering: oneOf("partition", "key", "none"),
   orderingKey: callback,
   isolateHotKeys: isolatedKeyCount,
+  rateLimit: optionsOf<RateLimit>({ calls: wholeNumber(1), perMs: wholeNumber(1) }),
+  delayMs: wholeNumber(0),
   retry: optionsOf<RetryOptions>({ attempts: wholeNumber(1), backoff: optionsOf(backoffRules) }),
   retryableTopic: optionsOf(retryableTopicRules),
   deadLetterTopic: flagOrOptionsOf<DeadLetterTopicOptions>({

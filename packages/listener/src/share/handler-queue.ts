@@ -11,6 +11,7 @@
  */
 import type { AcquisitionLock, ShareReader } from "@naru/client/parts";
 import { waitAtMost, type Clock } from "@naru/runtime";
+import type { RateLimiter } from "../rate-limiter.ts";
 import type { TimedPause } from "../timed-pause.ts";
 import type { Job } from "./job.ts";
 
@@ -19,12 +20,15 @@ import type { Job } from "./job.ts";
  */
 const BLOCKING_MS = 50;
 const BLOCKING_WAIT_FRACTION = 0.25;
+/** A job is acquired only if the rate limit lets it start this soon. Other members get the rest. */
+const LOOKAHEAD_MS = 500;
 
 interface HandlerQueueOptions {
   readonly clock: Clock;
   readonly concurrency: number;
   readonly reader: ShareReader;
   readonly timedPause?: TimedPause | undefined;
+  readonly rateLimiter?: RateLimiter | undefined;
   /** Starts an attempt. `remove` must follow. */
   readonly start: (job: Job) => void;
 }
@@ -47,7 +51,9 @@ export class HandlerQueue {
   /** The number of jobs to acquire. */
   get demand(): number {
     if (this.#isBlocked) return 0;
-    const freeCount = this.#options.concurrency - this.#running.size - this.#waiting.size;
+    const { concurrency, rateLimiter } = this.#options;
+    const allowedCount = rateLimiter?.capacityWithin(LOOKAHEAD_MS) ?? Infinity;
+    const freeCount = Math.min(concurrency - this.#running.size, allowedCount) - this.#waiting.size;
     if (freeCount > 0 && this.#crashSuspects.size === 0) return freeCount;
     // Retries that occupy every slot must not starve the records behind them.
     return this.#waiting.size > 0 && this.#firstAttempts.size === 0 ? 1 : 0;
@@ -69,9 +75,17 @@ export class HandlerQueue {
     this.#blockCount += 1;
     await Promise.allSettled([work]);
     this.#blockCount -= 1;
+    this.#continue();
+  }
+
+  close(): void {
+    this.#options.rateLimiter?.cancel(this.#continue);
+  }
+
+  readonly #continue = (): void => {
     this.startNext();
     this.#options.reader.wake();
-  }
+  };
 
   /** Starts the next job, if it may start now. */
   startNext(): void {
@@ -92,8 +106,9 @@ export class HandlerQueue {
   }
 
   #next(): Job | undefined {
-    const { concurrency, reader } = this.#options;
+    const { concurrency, reader, rateLimiter } = this.#options;
     if (this.#running.size >= concurrency) return undefined;
+    if (rateLimiter?.allows(this.#continue) === false) return undefined;
 
     const [suspect] = [...this.#crashSuspects].sort(compareSuspects);
     const [oldest] = this.#waiting;

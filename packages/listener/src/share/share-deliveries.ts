@@ -47,7 +47,8 @@ export class ShareDeliveries {
 
   constructor(options: ShareDeliveriesOptions) {
     const { clock } = options.kafka.runtime;
-    this.#options = options;
+    const process = options.rateLimiter?.counting(options.process) ?? options.process;
+    this.#options = { ...options, process };
     this.#queue = new HandlerQueue({ ...options, clock, start: (job) => void this.#attempt(job) });
     this.#backpressure = new FailureBackpressure(clock, options.concurrency, options.onChange);
   }
@@ -106,6 +107,11 @@ export class ShareDeliveries {
     this.#phase = "releasing";
     for (const job of this.jobs) this.#releaseIfDue(job);
     this.advance();
+  }
+
+  /** Call it last, while the listener is paused. */
+  close(): void {
+    this.#queue.close();
   }
 
   #onAcquired(records: readonly AcquiredRecord[]): void {
@@ -171,6 +177,8 @@ export class ShareDeliveries {
     this.#queue.remove(job);
     if (!job.hasFailed) this.#backpressure.recordFailure(job);
     job.hasFailed = true;
+    if (verdict !== "redeliver" && verdict.isRequested)
+      job.delivery.heldUntilMs = verdict.retryAtMs;
     const delayMs = verdict === "redeliver" ? 0 : verdict.retryAtMs - clock.monotonicMs();
     job.backoffTimer = clock.schedule(Math.max(0, delayMs), () => {
       if (this.#isDeadLetter(job)) void this.#attempt(job);
@@ -191,7 +199,8 @@ export class ShareDeliveries {
 
   #releaseIfDue(job: Job): void {
     if (job.isRunning || this.#isDeadLetter(job)) return;
-    if (this.#phase === "releasing" && (job.hasFailed || this.isPaused)) {
+    const mayWait = job.hasFailed || this.isPaused || this.#options.rateLimiter !== undefined;
+    if (this.#phase === "releasing" && mayWait) {
       this.#release(job, new ClosedError("the listener was closed."));
     } else if (this.isPaused && job.hasSpareDelivery) {
       this.#release(job, new Error("the listener was paused."));

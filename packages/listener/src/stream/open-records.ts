@@ -54,7 +54,7 @@ export class OpenRecords {
 
     for (const { delivery } of records) {
       delivery.abortAttempt(new Error("the partition may be assigned to another member."));
-      delivery.useAttempt();
+      delivery.endAttempt();
       delivery.beginAttempt();
     }
     return records;

@@ -13,6 +13,8 @@ export interface ListenerMonitorOptions {
   readonly idleAfterMs: number;
   readonly stuckAfterMs: number;
   readonly unprocessed: () => Iterable<Delivery>;
+  /** Returns whether records wait for the listener's `delayMs`. They have no delivery yet. */
+  readonly hasDelayedRecords: () => boolean;
   /** Describes the records that a share group cannot deliver before this delivery ends. */
   readonly blockageOf: (delivery: Delivery) => string | undefined;
 }
@@ -59,11 +61,11 @@ export class ListenerMonitor {
     const nowMs = clock.monotonicMs();
     const stuck = new Map<string, StuckPartition>();
 
-    for (const { record, attempt, beganMs, stopReason } of unprocessed()) {
+    for (const { record, attempt, overdueFromMs: fromMs, stopReason } of unprocessed()) {
       if (stopReason !== undefined) continue;
-      if (beganMs < 0 || nowMs < beganMs + stuckAfterMs || stuck.has(nameOf(record))) continue;
+      if (fromMs < 0 || nowMs < fromMs + stuckAfterMs || stuck.has(nameOf(record))) continue;
       const { topic, partition, offset } = record;
-      const durationMs = Math.round(nowMs - beganMs);
+      const durationMs = Math.round(nowMs - fromMs);
       stuck.set(nameOf(record), { topic, partition, offset, attempt, durationMs });
     }
     return [...stuck.values()];
@@ -74,11 +76,12 @@ export class ListenerMonitor {
     const { clock, events, idleAfterMs, stuckAfterMs, unprocessed } = this.#options;
     const nowMs = clock.monotonicMs();
     let nextMs = nowMs + stuckAfterMs;
-    let isIdle = true;
+    let isIdle = !this.#options.hasDelayedRecords();
     for (const delivery of unprocessed()) {
       isIdle = false;
       if (delivery.beganMs < 0 || delivery.stopReason !== undefined) continue;
-      const dueMs = this.#nextReportMs.get(delivery) ?? delivery.beganMs + stuckAfterMs;
+      const reportMs = this.#nextReportMs.get(delivery) ?? 0;
+      const dueMs = Math.max(reportMs, delivery.overdueFromMs + stuckAfterMs);
       if (dueMs > nowMs) nextMs = Math.min(nextMs, dueMs);
       else this.#reportStuck(delivery, nowMs);
     }
@@ -91,8 +94,8 @@ export class ListenerMonitor {
   }
 
   #reportStuck(delivery: Delivery, nowMs: number): void {
-    const { record, attempt, beganMs } = delivery;
-    const durationMs = nowMs - beganMs;
+    const { record, attempt, overdueFromMs } = delivery;
+    const durationMs = nowMs - overdueFromMs;
     this.#nextReportMs.set(delivery, nowMs + this.#options.stuckAfterMs);
     const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
     const seconds = Math.round(durationMs / 1_000);

@@ -1,14 +1,24 @@
-import type { Attributes, BatchObservableCallback } from "@opentelemetry/api";
-import type { ListenerLoad, PartitionLag } from "../listener-state.ts";
+import type { Attributes, BatchObservableCallback, Meter, Observable } from "@opentelemetry/api";
+import type { ListenerState, PartitionLag } from "../listener-state.ts";
 import { nameOf } from "../membership/partition-workers.ts";
 import type { ListenerSettings } from "../settings/listener-settings.ts";
 import { openTelemetry } from "./open-telemetry.ts";
 
 const BOUNDS = ["memory", "offsetMetadata"] as const;
 
+type Instrument =
+  | "running"
+  | "waiting"
+  | "limited"
+  | "stopped"
+  | "stuck"
+  | "isolated"
+  | "reread"
+  | "lag";
+
 /** The listener that is measured. */
 export interface LoadSource {
-  load(): ListenerLoad;
+  state(): ListenerState;
   lag(): readonly PartitionLag[];
   groupOf(topic: string): string | undefined;
 }
@@ -41,31 +51,9 @@ export class LoadMetrics {
     const meter = openTelemetry()?.meter;
     if (meter === undefined) return;
 
-    const running = meter.createObservableGauge("naru.listener.running.handlers", {
-      unit: "{handler}",
-      description: "Handler calls in progress.",
-    });
-    const waiting = meter.createObservableGauge("naru.listener.waiting.records", {
-      unit: "{record}",
-      description: "Queued records that wait for a handler, an earlier record or a retry.",
-    });
-    const limited = meter.createObservableGauge("naru.listener.limited.partitions", {
-      unit: "{partition}",
-      description: "Partitions in which a bound prevents later records from starting.",
-    });
-    const isolated = meter.createObservableGauge("naru.listener.isolated.keys", {
-      unit: "{key}",
-      description: "Keys whose waiting records stay in the log.",
-    });
-    const reread = meter.createObservableCounter("naru.listener.reread.bytes", {
-      unit: "By",
-      description: "Bytes that were fetched again for isolated keys.",
-    });
-    const lag = meter.createObservableGauge("naru.listener.lag", {
-      unit: "{record}",
-      description: "The last known end offset of a partition minus its first unfinished offset.",
-    });
-    const instruments = [running, waiting, limited, isolated, reread, lag];
+    const gauges = createInstruments(meter);
+    const { running, waiting, limited, stopped, stuck, isolated, reread, lag } = gauges;
+    const instruments = Object.values(gauges);
 
     const { id, groupId } = this.#settings;
     const attributes = {
@@ -75,12 +63,14 @@ export class LoadMetrics {
     };
 
     const collect: BatchObservableCallback = (result) => {
-      const { runningHandlers, waitingRecords, limitedPartitions, isolatedKeys, rereadBytes } =
-        this.#source.load();
-      result.observe(running, runningHandlers, attributes);
-      result.observe(waiting, waitingRecords, attributes);
+      const state = this.#source.state();
+      const { limitedPartitions, isolatedKeys, rereadBytes } = state;
+      result.observe(running, state.runningHandlers!, attributes);
+      result.observe(waiting, state.waitingRecords!, attributes);
+      result.observe(stopped, state.stoppedPartitions.length, attributes);
+      result.observe(stuck, state.stuckPartitions!.length, attributes);
       for (const bound of BOUNDS) {
-        const { length } = limitedPartitions.filter((each) => each.bound === bound);
+        const { length } = limitedPartitions!.filter((each) => each.bound === bound);
         result.observe(limited, length, { ...attributes, "naru.bound": bound });
       }
       if (isolatedKeys !== undefined) result.observe(isolated, isolatedKeys, attributes);
@@ -115,4 +105,41 @@ export class LoadMetrics {
       ...(groupId === undefined ? {} : { "messaging.consumer.group.name": groupId }),
     };
   }
+}
+
+function createInstruments(meter: Meter): Record<Instrument, Observable> {
+  return {
+    running: meter.createObservableGauge("naru.listener.running.handlers", {
+      unit: "{handler}",
+      description: "Handler calls in progress.",
+    }),
+    waiting: meter.createObservableGauge("naru.listener.waiting.records", {
+      unit: "{record}",
+      description: "Queued records that wait for a handler, an earlier record, a retry or a delay.",
+    }),
+    limited: meter.createObservableGauge("naru.listener.limited.partitions", {
+      unit: "{partition}",
+      description: "Partitions in which a bound prevents later records from starting.",
+    }),
+    stopped: meter.createObservableGauge("naru.listener.stopped.partitions", {
+      unit: "{partition}",
+      description: "Partitions that make no progress because of an error.",
+    }),
+    stuck: meter.createObservableGauge("naru.listener.stuck.partitions", {
+      unit: "{partition}",
+      description: "Partitions with a record that is unfinished after stuckAfterMs.",
+    }),
+    isolated: meter.createObservableGauge("naru.listener.isolated.keys", {
+      unit: "{key}",
+      description: "Keys whose waiting records stay in the log.",
+    }),
+    reread: meter.createObservableCounter("naru.listener.reread.bytes", {
+      unit: "By",
+      description: "Bytes that were fetched again for isolated keys.",
+    }),
+    lag: meter.createObservableGauge("naru.listener.lag", {
+      unit: "{record}",
+      description: "The last known end offset of a partition minus its first unfinished offset.",
+    }),
+  };
 }

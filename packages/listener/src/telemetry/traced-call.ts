@@ -3,7 +3,7 @@ import { describeThrown, type Clock } from "@naru/runtime";
 import type { Call } from "../attempts/attempts.ts";
 import { recordsOf, type RawRecord } from "../delivery/delivery.ts";
 import type { Work } from "../delivery/running-batch.ts";
-import { isHold, throwIfFailure } from "../hold-and-reject.ts";
+import { holdDelayOf, isHold, throwIfFailure } from "../hold-and-reject.ts";
 import {
   durationOptions,
   messagingAttributes,
@@ -85,7 +85,7 @@ function withSpans(call: Call, telemetry: OpenTelemetry, { clock, groupOf }: Tra
           span.recordException(error);
           span.setStatus({ code: SpanStatusCode.ERROR, message: error.message });
         }
-        end({ "error.type": error.name });
+        end(holdDelayOf(thrown) === undefined ? { "error.type": error.name } : {});
         throw thrown;
       }
     });

@@ -61,8 +61,8 @@ export class TransactionalAttempts {
   readonly #options: TransactionalAttemptsOptions;
   readonly #outages: OutageLog;
   #consecutiveAborts = 0;
-  /** Set if the broker has a limit on offset metadata that leaves no room for the topic's ID. */
-  #omitsTopicIds = false;
+  /** Set if the broker has a limit on offset metadata that leaves no space for IDs or waits. */
+  #omitsAnnotations = false;
 
   constructor(options: TransactionalAttemptsOptions) {
     this.#options = options;
@@ -177,12 +177,13 @@ export class TransactionalAttempts {
     if (worker.source.isTopicDeleted())
       throw new Error(`the metadata reports that ${topic}-${partition} does not exist.`);
 
-    if (this.#omitsTopicIds) worker.offsets.topicIds = undefined;
+    if (this.#omitsAnnotations)
+      Object.assign(worker.offsets, { topicIds: undefined, wait: undefined });
     const progress = worker.offsets.progressAfter(delivery, remaining);
     try {
       await transaction.commit([{ topic, partition, ...progress }], origin.groupMetadata());
     } catch (error) {
-      this.#omitsTopicIds ||= hasCode(error, "OFFSET_METADATA_TOO_LARGE");
+      this.#omitsAnnotations ||= hasCode(error, "OFFSET_METADATA_TOO_LARGE");
       throw error;
     }
 

@@ -207,7 +207,7 @@ export class IsolatedKeys {
     return this.all.some(
       (key) =>
         key.hasDropped &&
-        key.head?.usedAttempts === 0 &&
+        key.head?.pastAttempts === 0 &&
         !key.head.isInProgress &&
         !this.needsRefill(key),
     );
