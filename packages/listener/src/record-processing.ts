@@ -30,12 +30,14 @@ export class RecordProcessing {
   readonly #forwarder: ForwardingWriter;
   /** A share group has no order, so the halves of a batch could not wait for its first record. */
   readonly #isShareGroup: boolean;
+  readonly #hasRateLimit: boolean;
 
   constructor(kafka: Kafka, settings: ListenerSettings, logger: ListenerLogger) {
     const { transactional, transactionIdPrefix, groupId = "", handlerTimeoutMs = 0 } = settings;
     this.#kafka = kafka;
     this.#logger = logger;
     this.#isShareGroup = settings.groupType === "share";
+    this.#hasRateLimit = settings.rateLimit !== undefined;
     this.transactions =
       transactional === true
         ? new ListenerTransactions({
@@ -94,6 +96,7 @@ export class RecordProcessing {
       clock: this.#kafka.runtime.clock,
       logger: this.#logger,
       mayHalve: !this.#isShareGroup,
+      hasRateLimit: this.#hasRateLimit,
     });
   }
 }

@@ -54,21 +54,87 @@ test("a held record frees its slot, keeps its key's order, and does not delay a 
     assert.ok(service.nowMs - joinMs < 2_000);
   }));
 
-test("a delay replaces one backoff, and uses an attempt", () =>
-  LoggedService.run(async (service) => {
-    const callsMs: number[] = [];
-    const retry = { attempts: 3, backoff: { delay: 5_000 } };
-    await service.listen({ retry, deadLetterTopic: true }, (_, { attempt }) => {
-      callsMs.push(service.nowMs);
-      throw new Hold("later", { delayMs: attempt === 2 ? undefined : 10 });
-    });
-    await service.send(["a"]);
-    await service.sleep(20_000);
+for (const [kind, options] of Object.entries(LISTENER_KINDS)) {
+  test(`with ${kind}, holds use no attempt, are no failures, and are logged once`, () =>
+    LoggedService.run(async (service) => {
+      const attempts: number[] = [];
+      const events: string[] = [];
+      const retry = "retryableTopic" in options ? {} : { retry: { attempts: 4 } };
+      const listener = await service.listen({ ...options, ...retry }, (_, { attempt }) => {
+        attempts.push(attempt);
+        if (attempt < 8) throw new Hold("later", { delayMs: 1_000 });
+      });
+      for (const name of ["failed", "dead"] as const) listener.on(name, () => events.push(name));
 
-    assert.equal(callsMs.length, 3);
-    assertDelay(callsMs[0]!, callsMs[1]!, 10);
-    assertDelay(callsMs[1]!, callsMs[2]!, 5_000);
+      for (const key of ["a", "b"]) await service.send([key]).then(() => service.sleep(10_000));
+
+      assert.deepEqual(attempts.join(""), "1234567812345678");
+      assert.deepEqual(events, []);
+      assert.equal(service.lines.length, 1);
+      assert.match(service.lines[0]!, /offset 0 is still held after 4 calls.*HOLDS_PASS_ATTEMPTS/);
+    }));
+}
+
+for (const [name, expectedAttempts] of [
+  ["retry", [1, 2, 3, 4, 5, 6]],
+  ["retryableTopic", [1, 2, 2, 3, 3, 4]],
+] as const) {
+  test(`with ${name}, only failures advance the backoff, and a hold lasts at least 100 ms`, () =>
+    LoggedService.run(async (service) => {
+      const calls: { attempt: number; atMs: number }[] = [];
+      const retries = { attempts: 3, backoff: { delay: 5_000, multiplier: 2 } };
+      await service.listen({ [name]: retries }, (_, { attempt }) => {
+        const isHeld = calls.push({ attempt, atMs: service.nowMs }) % 2 === 1;
+        throw new Hold("later", { delayMs: isHeld ? 0 : undefined });
+      });
+      await service.send(["a"]);
+      await service.sleep(60_000);
+
+      assert.deepEqual(
+        calls.map(({ attempt }) => attempt),
+        expectedAttempts,
+      );
+      for (const [at, delayMs] of [100, 5_000, 100, 10_000, 100].entries())
+        assertDelay(calls[at]!.atMs, calls[at + 1]!.atMs, delayMs);
+      assert.equal(service.linesWith("failed on attempt 3 and was sent to dead-letter").length, 1);
+    }));
+}
+
+test("of the rules of retry topics, only the timeout ends a hold. It starts after delayMs", () =>
+  LoggedService.run(async (service) => {
+    const retryableTopic = { attempts: 99, timeout: 10_000, include: [TypeError] };
+    let deadMs = 0;
+    const listener = await service.listen({ retryableTopic, delayMs: 60_000 }, () => {
+      throw new Hold("later", { delayMs: 500 });
+    });
+    listener.on("dead", () => (deadMs = service.nowMs));
+
+    const sentMs = service.nowMs;
+    await service.send(["a"]);
+    await service.sleep(90_000);
+    assertDelay(sentMs, deadMs, 70_000);
   }));
+
+for (const [kind, options] of Object.entries(LISTENER_KINDS)) {
+  test(`with ${kind}, a held record is stuck only from its due time`, () =>
+    LoggedService.run(async (service) => {
+      const durations: number[] = [];
+      const timeout = "transactional" in options ? { handlerTimeoutMs: 20_000 } : {};
+      const all = { ...options, ...timeout, stuckAfterMs: 10_000 };
+      const listener = await service.listen(all, (_, { attempt }) => {
+        if (attempt === 1) throw new Hold("later", { delayMs: DELAY_MS });
+        return service.sleep(15_000);
+      });
+      listener.on("stuck", ({ durationMs }) => durations.push(Math.round(durationMs)));
+
+      await service.send(["a"]);
+      await service.sleep(DELAY_MS + 9_000);
+      assert.deepEqual([durations, listener.state().stuckPartitions], [[], []]);
+
+      await service.sleep(3_000);
+      assert.deepEqual([durations, listener.state().stuckPartitions!.length], [[10_000], 1]);
+    }));
+}
 
 for (const options of [{}, { groupType: "share" }]) {
   test(`the failed records of a batch wait for the longest delay, with ${JSON.stringify(options)}`, () =>
@@ -146,11 +212,13 @@ test("a dltHandler can set a delay", () =>
     const dltHandler = (): void => {
       if (callsMs.push(service.nowMs) === 1) throw new Hold("later", { delayMs: DELAY_MS });
     };
-    await service.listen({ retryableTopic: { attempts: 1 }, dltHandler }, () => assert.fail());
+    const retryableTopic = { attempts: 1, dltStrategy: "FAIL_ON_ERROR" };
+    await service.listen({ retryableTopic, dltHandler }, () => assert.fail());
     await service.send(["a"]);
     await service.sleep(2 * DELAY_MS);
 
     assertDelay(callsMs[0]!, callsMs[1]!);
+    assert.deepEqual(service.linesWith("dltHandler"), []);
   }));
 
 test("an invalid delay is rejected, and a subclass's own delayMs has no effect", () =>

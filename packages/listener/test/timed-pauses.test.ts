@@ -53,10 +53,12 @@ test("a timed pause ends no other pause, restarts no stopped partition, and outl
     await service.send(["free"], 2);
     await service.sleep(4_000);
     assert.deepEqual(calls, ["bad"]);
+    assert.equal(Math.ceil(listener.state().pausedForMs! / 1_000), 1);
 
     await service.sleep(2_000);
     assert.deepEqual(calls, ["bad", "free"]);
     assert.equal(listener.state().stoppedPartitions.length, 1);
+    assert.equal(listener.state().pausedForMs, undefined);
   }, 3));
 
 for (const options of [{}, { groupType: "share" }]) {

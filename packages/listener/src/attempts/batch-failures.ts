@@ -2,18 +2,24 @@ import { reasonOf, type Clock } from "@naru/runtime";
 import { BatchHistory } from "../delivery/batch-history.ts";
 import { recordsOf, splitAt, splitByRecord, type Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
-import type { Retry } from "../delivery/outcome.ts";
+import type { Outcome, PartlyDone, Retry } from "../delivery/outcome.ts";
 import type { Work } from "../delivery/running-batch.ts";
 import { holdDelayOf, isHold, isSerdeUnavailable } from "../hold-and-reject.ts";
 import type { ListenerLogger } from "../listener-logger.ts";
 import type { FailureOutcome, FailurePolicy } from "./attempts.ts";
-import type { FailedRecord, RecordsCall } from "./failed-records.ts";
+import {
+  combinedOutcome,
+  type DecidedRecord,
+  type FailedRecord,
+  type RecordsCall,
+} from "./failed-records.ts";
 
 export interface BatchFailuresOptions {
   readonly clock: Clock;
   readonly logger: ListenerLogger;
   /** Without it, the records of a failed batch are retried one at a time. */
   readonly mayHalve: boolean;
+  readonly hasRateLimit?: boolean;
 }
 
 /**
@@ -54,7 +60,7 @@ export class BatchFailures {
     // Each half that contains a hanging record would wait for the timeout again.
     if (failureOf(thrown).name === "TimeoutError") {
       for (const member of work.members ?? []) member.history = member.history.afterTimeout();
-      const backoffMs = this.#policy.backoffAfter?.(work.usedAttempts + 1) ?? 0;
+      const backoffMs = this.#policy.backoffAfter?.(work.usedAttempts) ?? 0;
       return this.#retrySingly(work, thrown, backoffMs);
     }
 
@@ -68,6 +74,22 @@ export class BatchFailures {
     const heldMs = redelivery === "redeliver" ? holdDelayOf(thrown) : undefined;
     if (heldMs === undefined) return redelivery;
     return { retryAtMs: this.#options.clock.monotonicMs() + heldMs, isRequested: true };
+  }
+
+  /**
+   * Returns the outcome of a polled batch. Under a rate limit, a held batch returns in halves,
+   * because one call for each record would slow the listener by the size of the batch.
+   */
+  outcomeOf(batch: Delivery, decided: readonly DecidedRecord[]): Outcome {
+    const outcome = combinedOutcome(batch, decided);
+    const size = decided.length;
+    const mayRejoin = this.#options.hasRateLimit && size > 2 && size === recordsOf(batch).length;
+    if (!mayRejoin || !decided.every(isHeld)) return outcome;
+
+    const { pastAttempts, holdCount, failure } = decided[0]!.delivery;
+    const halves = splitAt(batch, [Math.floor(size / 2)]);
+    for (const half of halves) Object.assign(half, { pastAttempts, holdCount, failure });
+    return { ...(outcome as PartlyDone), remaining: halves };
   }
 
   /**
@@ -128,6 +150,10 @@ export class BatchFailures {
 /** Returns whether an error asks for a later attempt, and blames no record. */
 function isDeferral(thrown: unknown): boolean {
   return isHold(thrown) || isSerdeUnavailable(thrown);
+}
+
+function isHeld({ verdict }: DecidedRecord): boolean {
+  return typeof verdict === "object" && verdict.isRequested === true;
 }
 
 /** Members are regrouped for their retries, so one held record could use the attempts of all. */

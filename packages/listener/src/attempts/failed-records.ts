@@ -10,6 +10,12 @@ export interface FailedRecord {
   readonly redelivery?: Verdict;
 }
 
+/** A failed record and its outcome. Only "done" is final. */
+export interface DecidedRecord {
+  readonly delivery: Delivery;
+  readonly verdict: Verdict;
+}
+
 /**
  * Calls the handler once for all records of a batch. Resolves to the records that failed. A
  * rejection fails all of them.
@@ -17,10 +23,7 @@ export interface FailedRecord {
 export type RecordsCall = (work: Work) => Promise<readonly FailedRecord[]>;
 
 /** Returns the outcome of a delivery from the verdicts on its failed records. */
-export function combinedOutcome(
-  delivery: Delivery,
-  failed: readonly { readonly delivery: Delivery; readonly verdict: Verdict }[],
-): Outcome {
+export function combinedOutcome(delivery: Delivery, failed: readonly DecidedRecord[]): Outcome {
   const remaining = failed.flatMap(({ delivery: single, verdict }) => {
     return verdict === "done" ? [] : [{ single, verdict }];
   });

@@ -52,9 +52,9 @@ export abstract class WorkItem {
     this.record = record;
   }
 
-  /** The number of failures, which count toward the limit of attempts and the backoff. */
+  /** `attempt` without the holds, which count toward neither the limit nor the backoff. */
   get usedAttempts(): number {
-    return this.pastAttempts - this.holdCount;
+    return this.attempt - this.holdCount;
   }
 
   /** The topic that the handler sees, which is the source of a retry topic. */

@@ -5,6 +5,7 @@ import type { FailureOutcome } from "../attempts/attempts.ts";
 import type { BatchFailures } from "../attempts/batch-failures.ts";
 import {
   combinedOutcome,
+  type DecidedRecord,
   type FailedRecord,
   type RecordsCall,
 } from "../attempts/failed-records.ts";
@@ -37,12 +38,6 @@ const BACKOFF = { initialMs: 50, maxMs: 5_000 };
 interface InProgress {
   readonly delivery: Delivery;
   readonly worker: PartitionWorker;
-}
-
-/** A failed record and its outcome. Only "done" is final. */
-interface DecidedRecord {
-  readonly delivery: Delivery;
-  readonly verdict: Verdict;
 }
 
 /**
@@ -131,7 +126,7 @@ export class TransactionalAttempts {
         );
       }
     }
-    return combinedOutcome(inProgress.delivery, remaining);
+    return this.#options.failures.outcomeOf(inProgress.delivery, remaining);
   }
 
   /** Forwards failed records, and commits them as processed. */
