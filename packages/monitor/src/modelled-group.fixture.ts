@@ -113,6 +113,12 @@ export class ModelledGroup {
     return this.group.summary!;
   }
 
+  /** Commits the first partition, as a listener with its own schedule does. */
+  commit(offset: number, metadata: string): void {
+    this.#truths[0]!.done = offset;
+    this.#commit(0, metadata);
+  }
+
   /** Advances the time without traffic or polls. */
   skip(durationMs: number): void {
     this.#second += durationMs / 1_000;

@@ -49,8 +49,11 @@ export class LagFixture implements AsyncDisposable {
   }
 
   /** Commits without being a member, as Flink does. */
-  async commit(offset: number, { partition = 0, groupId = this.name } = {}): Promise<void> {
-    const offsets = [{ topic: this.name, partition, offset }];
+  async commit(
+    offset: number,
+    { partition = 0, groupId = this.name, metadata = "" } = {},
+  ): Promise<void> {
+    const offsets = [{ topic: this.name, partition, offset, metadata }];
     for (let attempts = 1; ; attempts += 1) {
       try {
         return await this.admin.alterConsumerGroupOffsets(groupId, offsets);

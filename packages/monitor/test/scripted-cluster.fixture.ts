@@ -13,6 +13,7 @@ export interface ScriptedGroup {
   readonly coordinatorId: number;
   readonly isManual: boolean;
   readonly offsets: Map<number, number>;
+  readonly metadata?: string;
   clientId?: string;
   memberId: string | undefined;
   assigned: readonly number[];
@@ -116,10 +117,11 @@ function describe(group: ScriptedGroup): object {
   return { groupId, errorCode: 0, groupType: "classic", groupState, protocolType, members };
 }
 
-function offsetsOf({ groupId, offsets }: ScriptedGroup): object {
+function offsetsOf({ groupId, offsets, metadata }: ScriptedGroup): object {
   const partitions = Array.from(offsets, ([partitionIndex, committedOffset]) => ({
     partitionIndex,
     committedOffset,
+    metadata,
   }));
   return { groupId, errorCode: 0, topics: [{ name: TOPIC, partitions }] };
 }

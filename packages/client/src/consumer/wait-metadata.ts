@@ -57,6 +57,15 @@ export function decodeWait(
   return { delayMs, dueMs, lateMs: dueMs > 0 ? Number.parseInt(late!, RADIX) : 0 };
 }
 
+/** Returns whether two commits of one offset have a wait, and list the same processed records. */
+export function differsOnlyInWait(a: string, b: string): boolean {
+  return (WITH_WAIT.test(a) || WITH_WAIT.test(b)) && rangesOf(a) === rangesOf(b);
+}
+
+function rangesOf(metadata: string): string {
+  return metadata.split("=", 1)[0] || NO_RANGES;
+}
+
 /** A fraction would add a ".", which ends the ranges of isolated keys. */
 function encodeMs(ms: number): string {
   return Math.min(MS_MAX, Math.max(0, Math.ceil(ms))).toString(RADIX);

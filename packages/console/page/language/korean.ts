@@ -91,6 +91,7 @@ export const korean = {
   "Offline partition": "오프라인 파티션",
   "Broker not responding": "브로커 응답 없음",
   "Too few in-sync replicas": "동기화된 복제본 부족",
+  "Delayed by the listener": "리스너가 처리를 미룸",
   "Topic recreated": "토픽이 다시 만들어짐",
   "Offset past the log end": "로그 끝을 넘은 오프셋",
   "No commits": "커밋 없음",

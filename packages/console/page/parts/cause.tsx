@@ -24,6 +24,7 @@ const causeLabels: Readonly<Record<Cause["kind"], Text>> = {
   noCommit: "No commits",
   uncommitted: "No commits",
   onlyMarkers: "OK",
+  delayed: "Delayed by the listener",
   keepsUp: "OK",
 };
 

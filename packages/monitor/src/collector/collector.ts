@@ -144,14 +144,16 @@ export class Collector {
 
   /** Fetches what only some partitions need: configurations, record ages and open transactions. */
   async #pollDetails(poll: Poll): Promise<void> {
-    const { topics, withoutAgeBounds, unprobed, stalled, late } = await neededLookups(poll);
+    const { topics, withoutAgeBounds, delaysMs, unprobed, stalled, late } =
+      await neededLookups(poll);
     const unconfigured = [...topics].filter((topic) => !this.#topicsWithConfig.has(topic));
     for (const topic of unconfigured) this.#topicsWithConfig.add(topic);
     await readTopicLimits(poll, unconfigured);
+    const limitsMs = [poll.context.lateAfterMs, ...this.#options.agesMs];
     await readAgeBounds(poll, withoutAgeBounds, [
-      poll.context.lateAfterMs,
+      ...limitsMs,
       ...ageThresholdsMs,
-      ...this.#options.agesMs,
+      ...[...delaysMs].flatMap((delayMs) => limitsMs.map((limitMs) => delayMs + limitMs)),
     ]);
     const readable = unprobed.filter(({ log }) => !this.#unreadableTopics.has(log.topic.name));
     const fetchCount = poll.isFirst ? FETCHES_AT_FIRST_POLL : FETCHES_PER_POLL;
@@ -197,6 +199,8 @@ interface Lookups {
   /** The topics that at least one group consumes. */
   readonly topics: Set<TopicState>;
   readonly withoutAgeBounds: Map<PartitionState, number>;
+  /** The delays of the listeners whose records have no known age. */
+  readonly delaysMs: Set<number>;
   /** Positions that were never probed come first, so that none starves. Then the worst groups. */
   readonly unprobed: Position[];
   readonly stalled: Position[];
@@ -208,6 +212,7 @@ async function neededLookups(poll: Poll): Promise<Lookups> {
   const lookups: Lookups = {
     topics: new Set(),
     withoutAgeBounds: new Map(),
+    delaysMs: new Set(),
     unprobed: [],
     stalled: [],
     late: new Set(),
@@ -250,7 +255,7 @@ function addLookups(
 
   const age = recordAge(position, nowMs);
   const { ms, isLowerBound } = age;
-  if (isLowerBound) addAgeLookup(lookups, log, offset);
+  if (isLowerBound) addAgeLookup(lookups, position, offset);
   if (position.found.health !== "abandoned" && mayBeLate(age, Math.min(lateAfterMs, alertAfterMs)))
     lookups.late.add(log);
 
@@ -273,9 +278,15 @@ function isUnmoved({ found, offset }: Position): boolean {
   return (found.committedOffset ?? offset) === offset;
 }
 
-function addAgeLookup({ withoutAgeBounds }: Lookups, log: PartitionState, offset: number): void {
-  if (log.marks.length === 0)
-    withoutAgeBounds.set(log, Math.min(offset, withoutAgeBounds.get(log) ?? offset));
+function addAgeLookup(
+  { withoutAgeBounds, delaysMs }: Lookups,
+  { log, wait }: Position,
+  offset: number,
+): void {
+  if (log.marks.length > 0) return;
+
+  withoutAgeBounds.set(log, Math.min(offset, withoutAgeBounds.get(log) ?? offset));
+  if (wait?.delayMs) delaysMs.add(wait.delayMs);
 }
 
 /** Whether a record that is about to be late may be in a retry topic, and not due yet. */

@@ -8,7 +8,7 @@ import type { Checkpoint, LimitTimers } from "../state/limit-timers.ts";
 import type { Position } from "../state/position.ts";
 import { MINUTE_MS } from "../time-units.ts";
 import type { EvaluationContext } from "./evaluation-context.ts";
-import { oldestUnreadOffset, recordAge, timeLag } from "./time-lag.ts";
+import { hasDueTimes, oldestUnreadOffset, overdueMs, recordAge } from "./time-lag.ts";
 
 /** Bounds the memory of a backlog. A wait can be too short by the time between two checkpoints. */
 const CHECKPOINTS_PER_LIMIT = 30;
@@ -87,7 +87,13 @@ export function waitMsOf(position: Position, context: LimitContext): number | un
   if (isSkipping && !isFiring) return undefined;
 
   const waitMs = nowMs - Math.min(oldest.timeMs, unobservedArrivalMs(position, oldest, context));
-  return position.log.topic.backoffMs ? Math.min(waitMs, timeLag(position, nowMs).ms) : waitMs;
+  if (!hasDueTimes(position)) return waitMs;
+
+  // Checkpoints beyond the limit are sparse, so they alone would date a long delay too late.
+  const estimatedMs = recordAge(position, nowMs).ms;
+  // The estimate can be one poll too long, which only the fetched due time of a retry corrects.
+  const ageMs = position.wait ? Math.max(waitMs, estimatedMs - intervalMs) : estimatedMs;
+  return Math.min(waitMs, overdueMs(position, ageMs, nowMs));
 }
 
 /**

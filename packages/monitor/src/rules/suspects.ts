@@ -86,7 +86,8 @@ function hotKeySuspects(context: DiagnosisContext, worst: Position): Suspect[] {
   const { ends, endOffset } = worst.log;
   const { readOffset } = worst.isolation!;
   const arrivalMs = ends.arrivalMs(readOffset) ?? ends.sinceMs ?? context.nowMs;
-  const areOthersLate = readOffset < endOffset! && context.nowMs - arrivalMs > graceMs(worst);
+  const dueMs = arrivalMs + (worst.wait?.delayMs ?? 0);
+  const areOthersLate = readOffset < endOffset! && context.nowMs - dueMs > graceMs(worst);
 
   const others = areOthersLate ? backlogSuspects(context, worst) : [];
   return [...new Set<Suspect>(["hotKey", "failingHandler", ...others])];

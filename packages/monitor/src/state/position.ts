@@ -1,4 +1,10 @@
-import { decodeIsolatedProgress, decodeOffsetMetadata } from "@naru/client/tools";
+import {
+  decodeIsolatedProgress,
+  decodeOffsetMetadata,
+  decodeWait,
+  differsOnlyInWait,
+  type PartitionWait,
+} from "@naru/client/tools";
 import { ZERO_UUID } from "@naru/protocol";
 import type { IsolatedKeys, LagFigures, Member, PartitionLag } from "../findings.ts";
 import { MINUTE_MS, SECOND_MS } from "../time-units.ts";
@@ -45,6 +51,8 @@ export interface Probe {
   readonly recordOffset: number;
   /** The record's timestamp: -1 if it has none, undefined if no record was reached. */
   readonly timestampMs: number | undefined;
+  /** The latest timestamp in the record's batch. Unlike `timestampMs`, it is never too early. */
+  readonly timestampMaxMs?: number;
   /** When a record in a retry topic is due. */
   readonly dueMs?: number | undefined;
   /** When the Fetch ended within aborted batches, before the end of the log. */
@@ -92,7 +100,9 @@ export class Position {
   shareFinishedOffset: number | undefined;
   /** The assigned member. In a share group, one of them. */
   member: Member | null = null;
-  /** When the offset or its metadata last changed. */
+  /** The waits that a listener has published with its last commit. */
+  wait: PartitionWait | undefined;
+  /** When the offset or its metadata last changed, other than in the wait. */
   movedMs = 0;
   /** When the offset itself last changed. */
   offsetChangedMs = 0;
@@ -104,7 +114,7 @@ export class Position {
   committedAgeMs = 0;
   /** The time of the last observed commit, or 0 if there was none. */
   committedMs = 0;
-  /** The time of the last poll that found no lag. */
+  /** The time of the last poll that found no lag, or no record that was due. */
   caughtUpMs = 0;
   /** Lost records below this offset have already been counted. */
   lostBelow = 0;
@@ -155,6 +165,11 @@ export class Position {
   /** The offset from which unconsumed records are counted, or null if it is unknown. */
   get consumedOffset(): number | null {
     return this.offset ?? this.uncommitted?.offset ?? null;
+  }
+
+  /** When the last hold of the oldest record ends, or 0 if there was none. */
+  get heldUntilMs(): number {
+    return this.wait?.dueMs ?? 0;
   }
 
   /** When the offset was last seen to change, or 0 if no commit was observed. */
@@ -217,7 +232,7 @@ export class Position {
   committed(commit: Commit, nowMs: number): void {
     const { timeMs } = commit;
     if (timeMs < this.committedMs) return;
-    const isMove = this.#differsFromLast(commit);
+    const isMove = this.#differsFromLast(commit) && !this.#changesOnlyWait(commit);
     if (isMove) this.movedMs = timeMs;
     // Commits in quick succession count as one.
     if (timeMs - this.#gapFromMs >= SECOND_MS) {
@@ -305,12 +320,19 @@ export class Position {
     return rows.length === 0 || rows.at(-1, OFFSET) !== offset || metadata !== this.#metadata;
   }
 
+  #changesOnlyWait({ offset, metadata }: Commit): boolean {
+    const rows = this.#commits;
+    const isSameOffset = rows.length > 0 && rows.at(-1, OFFSET) === offset;
+    return isSameOffset && differsOnlyInWait(metadata, this.#metadata);
+  }
+
   #appendCommit({ offset, metadata, timeMs }: Commit, nowMs: number): void {
     const { endOffset } = this.log;
     const rows = this.#commits;
     if (rows.length === 0 || rows.at(-1, OFFSET) !== offset) this.offsetChangedMs = timeMs;
     rows.push(timeMs, offset, endOffset === null ? -1 : Math.max(0, endOffset - offset), nowMs);
     if (metadata !== this.#metadata) this.#metadata = metadata;
+    this.wait = decodeWait(offset, metadata);
   }
 
   #addGap(gapMs: number): void {
