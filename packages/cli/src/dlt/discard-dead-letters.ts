@@ -3,7 +3,12 @@ import type { Io } from "../io.ts";
 import { isConfirmed } from "../is-confirmed.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { DiscardOptions } from "./dlt-options.ts";
-import { exitCodeAfter, filterOf, noDeadLettersText } from "./dead-letter-filter.ts";
+import {
+  exitCodeAfter,
+  filterOf,
+  noDeadLettersText,
+  requirePendingGroup,
+} from "./dead-letter-filter.ts";
 import { deadLetterCountText } from "./count-text.ts";
 
 /** Runs `dlt discard`. Returns 0 if the requested records were discarded, or would be. */
@@ -34,9 +39,11 @@ export async function discardDeadLetters(
       (await isConfirmed(`Discard ${deadLetterCountText(count)} of ${topic}?`, io));
     return isApproved;
   };
-  const count = await withKafka(services, options, (kafka) =>
-    deadLetters(kafka, topic).discard({ ...filter, dryRun, confirm, signal: services.stop }),
-  );
+  const count = await withKafka(services, options, async (kafka) => {
+    const letters = deadLetters(kafka, topic);
+    await requirePendingGroup(letters, options, services.stop);
+    return letters.discard({ ...filter, dryRun, confirm, signal: services.stop });
+  });
   if (!isApproved) {
     io.err("Nothing was discarded.");
     return 1;

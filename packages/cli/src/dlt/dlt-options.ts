@@ -13,6 +13,15 @@ const filters = [
       "The error's cause is not matched, so an error that is wrapped in Reject is named Reject.",
   },
   {
+    name: "group",
+    kind: "text",
+    value: "GROUP",
+    doc:
+      "Select only records that failed in this group. For a listener with retry topics, name " +
+      "the group of the source topic. The headers of Spring Cloud Stream, Quarkus, Kafka " +
+      "Connect and Kafka Streams name no group.",
+  },
+  {
     name: "at",
     kind: "list",
     value: "PARTITION:OFFSET",
@@ -76,16 +85,19 @@ export const redriveDeclaration = {
   summary: "Republish dead letters so that they are retried.",
   details:
     "If the listener has no retry topics, as with deadLetterTopic, pass its source topic as --to. " +
-    "Every consumer group of that topic then receives the records.\n\n" +
+    "Every consumer group of that topic then receives the records, even with --group.\n\n" +
     "Without --to, records go to the first retry topic, as if they had just failed for the first " +
     "time. That topic is found by name, such as email.send-retry-1000 for email.send.dlt, and " +
     "must be consumed by the group that failed the record.\n\n" +
-    "If the command crashes, at most 500 records are sent twice. Records that arrive meanwhile " +
+    "If the command crashes, at most 500 records are sent twice, and with --rate at most the " +
+    "records of one second. Records that arrive meanwhile " +
     "are left for the next redrive. A concurrent redrive fails with IN_USE, because the command " +
     "joins the group TOPIC.redrive as a lock, which takes group.initial.rebalance.delay.ms. A " +
     "selection that does not fit in 4,096 characters of offset metadata fails with TOO_SCATTERED " +
-    "before anything is sent. Select fewer records, or all.\n\n" +
-    "The exit code is 1 if a record that --at or --key names is not pending.\n\n" +
+    "before anything is sent. Any selection fits if a partition's records, from the oldest pending one, span at most " +
+    "24,000 offsets.\n\n" +
+    "The exit code is 1 if a record that --at or --key names is not pending, or if --group has " +
+    "no pending record.\n\n" +
     "The command needs the ACL Read on the dead-letter topic and on that group, and Write on the " +
     "destination. Without Describe on the destination's consumer group, it needs --to.",
   arguments: [topic],
@@ -98,6 +110,12 @@ export const redriveDeclaration = {
       doc:
         "Destination topic. Use it if the retry topic cannot be derived from the topic " +
         "names, or to send the records to another topic in their original form.",
+    },
+    {
+      name: "rate",
+      kind: "text",
+      value: "N",
+      doc: "Maximum records per second, such as 10 or 0.5, spaced evenly. Default: no limit.",
     },
     dryRun,
     json,
@@ -114,6 +132,10 @@ export const redriveDeclaration = {
       doc: "Redrive ten records to verify a fix.",
     },
     {
+      line: "naru dlt redrive email.send.dlt --group mailer --rate 5",
+      doc: "Redrive the records of one group, five per second.",
+    },
+    {
       line: "naru dlt redrive email.send.dlt --error TimeoutException --dry-run",
       doc: "Print the count and destination of records with one error class.",
     },
@@ -125,7 +147,8 @@ export const discardDeclaration = {
   summary: "Mark dead letters as handled without retrying them.",
   details:
     "The records remain in the topic until its retention expires, but the dlt commands skip them. " +
-    "The exit code is 1 if a record that --at or --key names is not pending.",
+    "The exit code is 1 if a record that --at or --key names is not pending, or if --group has " +
+    "no pending record.",
   arguments: [topic],
   options: [
     ...filters,

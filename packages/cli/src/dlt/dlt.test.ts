@@ -80,6 +80,39 @@ test("the exit code is 1 if a named dead letter is not pending, and 0 if there i
   }
 });
 
+test("--group selects the dead letters of one group, and names the groups if it has none", async () => {
+  const rig = await rigWithDeadLetters();
+  for (const group of ["a", "b"]) {
+    const headers = `--header kafka_original-topic=mail --header kafka_dlt-original-consumer-group=${group}`;
+    assert.equal((await rig.line(`produce ${DLT} ${headers}`, `${group}\n`)).code, 0);
+  }
+
+  for (const command of ["show", "redrive --to mail --json", "discard --yes"]) {
+    assert.deepEqual(await rig.line(`dlt ${command} ${DLT} --group c`), {
+      code: 1,
+      out: "",
+      err:
+        "naru: --group: mail-dlt has no pending dead letters of group 'c'. " +
+        "Groups with pending dead letters: (no group header), a, b.",
+    });
+  }
+  assert.match((await rig.line(`dlt show ${DLT} --group b`)).out, /^.*\n.*group b\n {2}b\n$/);
+  assert.match((await rig.line(`dlt show ${DLT} --group b --at 0:2`)).err, /no matching/);
+
+  const { out, err } = await rig.line(`dlt redrive ${DLT} --group a --to mail`);
+  assert.equal(out, "1 dead letter of mail-dlt went to mail.\n");
+  assert.match(err, /^Every consumer group of mail receives the records/);
+  assert.match((await rig.line(`dlt discard ${DLT} --group b --yes`)).out, /Discarded 1 dead/);
+  assert.match((await rig.line("dlt list")).out, /mail-dlt +2 /);
+});
+
+test("--rate spaces the redriven records", async () => {
+  const rig = await rigWithDeadLetters();
+  const startMs = rig.sim.clock.monotonicMs();
+  assert.equal((await rig.line(`dlt redrive ${DLT} --to mail --rate 0.05`)).code, 0);
+  assert.ok(rig.sim.clock.monotonicMs() - startMs >= 20_000);
+});
+
 test("an interrupted dlt command exits with 1", async () => {
   const rig = await rigWithDeadLetters();
   for (const line of [`show ${DLT}`, `redrive ${DLT} --to mail`, `discard ${DLT} --yes`]) {
@@ -96,6 +129,8 @@ const failures = [
   ],
   [`dlt redrive ${DLT} --to ${DLT}`, /to: mail-dlt is the dead-letter topic itself/],
   [`dlt redrive ${DLT} --to nowhere`, /nowhere/],
+  [`dlt redrive ${DLT} --rate 0`, /--rate: found '0', expected records per second above 0/],
+  [`dlt redrive ${DLT} --rate fast`, /--rate: found 'fast'/],
   ["dlt show nowhere", /nowhere/],
   [`dlt show ${DLT} --at 7`, /--at: found '7', expected a partition and an offset/],
 ] as const;

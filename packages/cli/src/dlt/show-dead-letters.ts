@@ -7,9 +7,14 @@ import { nameOf } from "../name-of.ts";
 import { withKafka, type Services } from "../services.ts";
 import { deadLetterCountText } from "./count-text.ts";
 import type { ShowOptions } from "./dlt-options.ts";
-import { exitCodeAfter, filterOf, noDeadLettersText } from "./dead-letter-filter.ts";
+import {
+  exitCodeAfter,
+  filterOf,
+  noDeadLettersText,
+  requirePendingGroup,
+} from "./dead-letter-filter.ts";
 
-/** Runs `dlt show`. Returns 0 even if no dead letters are pending. */
+/** Runs `dlt show`. Returns 0 even if the topic has no pending dead letters. */
 export async function showDeadLetters(
   options: ShowOptions,
   services: Services,
@@ -25,7 +30,9 @@ export async function showDeadLetters(
   const { signal } = new LinkedAbortController(services.stop, io.outputEnded);
   let count = 0;
   await withKafka(services, options, async (kafka) => {
-    for await (const letter of deadLetters(kafka, topic).letters({ ...filter, signal })) {
+    const letters = deadLetters(kafka, topic);
+    await requirePendingGroup(letters, options, services.stop);
+    for await (const letter of letters.letters({ ...filter, signal })) {
       count += 1;
       const text = json ? escapeLine(JSON.stringify(jsonOf(letter))) : textOf(letter);
       await io.write(Buffer.from(`${text}\n`));

@@ -52,7 +52,8 @@ export class DeadLetters implements AsyncIterable<DeadLetter> {
    *
    * Rejects with a DeadLettersError. The codes IN_USE, NO_RECORD, NO_RETRY_TOPIC and TOO_SCATTERED
    * mean that nothing was sent. INTERRUPTED means that the redrive stopped partway. After a crash,
-   * at most 500 records are sent twice and none is lost.
+   * at most 500 records are sent twice and none is lost. With `rate`, at most the records of one
+   * second are sent twice.
    */
   redrive(options: RedriveOptions = {}): Promise<Redriven> {
     return redrive(this.#kafka, this.topic, options);

@@ -1,19 +1,21 @@
-import type { Kafka, PartialFailureError, ProducerRecord } from "@naru/client";
+import type { Kafka } from "@naru/client";
 import { toError } from "@naru/runtime";
-import { isTooLarge } from "@naru/client/parts";
 import { ForwardingProducer } from "../attempts/forwarding-producer.ts";
-import type { RawRecord } from "../delivery/delivery.ts";
 import { DeadLetter } from "./dead-letter.ts";
 import { DeadLettersError } from "./dead-letters-error.ts";
+import { RedrivePace } from "./redrive-pace.ts";
 import { redrivenRecord } from "./redriven-record.ts";
 import { Routes } from "./routes.ts";
-import { settle, type SettleOptions, type BatchFailure } from "./settle.ts";
+import { resendTooLarge, sendAtOnce, sendPaced, type CopyOf } from "./send-batch.ts";
+import { settle, type SettleOptions } from "./settle.ts";
 import { BATCH_RECORDS_MAX } from "./unhandled-reader.ts";
 
 /** Options for sending dead letters back for processing. */
 export interface RedriveOptions extends SettleOptions {
   /** The destination topic. Default: the first retry topic of each record. */
   readonly to?: string | undefined;
+  /** Maximum records per second, spaced evenly. May be a fraction. Default: no limit. */
+  readonly rate?: number | undefined;
   /** Called during the redrive with the number of records sent and selected. */
   readonly onProgress?: ((sent: number, total: number) => void) | undefined;
 }
@@ -29,43 +31,54 @@ export interface Redriven {
 export async function redrive(
   kafka: Kafka,
   topic: string,
-  { to, onProgress, ...options }: RedriveOptions,
+  { to, rate, onProgress, ...options }: RedriveOptions,
 ): Promise<Redriven> {
   if (to === topic) {
     throw new TypeError(`to: ${to} is the dead-letter topic itself. Choose another topic.`);
   }
 
   const { clock } = kafka.runtime;
+  const { signal } = options;
+  const pace = rate === undefined ? undefined : new RedrivePace(rate, clock, signal);
+  const batchRecordsMax = pace?.batchRecordsMax ?? BATCH_RECORDS_MAX;
   const routes = new Routes(kafka, to);
   const chosen = new TopicCounts();
   const sent = new TopicCounts();
   let hasBegun = false;
   const producer = new ForwardingProducer(kafka);
+  const copyOf: CopyOf = async (record) => {
+    const letter = new DeadLetter(record);
+    return redrivenRecord(letter, await routes.of(letter), clock.nowMs());
+  };
 
   try {
     await settle(kafka, topic, options, {
+      batchRecordsMax,
       onSelected: async (letter) => {
         if (letter.isPlaceAlone) throw noRecordError(letter);
         chosen.add((await routes.of(letter)).topic);
       },
       processBatch: async (records) => {
         hasBegun = true;
-        const copies = records.map(async (record) => {
-          const letter = new DeadLetter(record);
-          return redrivenRecord(letter, await routes.of(letter), clock.nowMs());
-        });
-        const all = await Promise.all(copies);
-        const failure = await send(producer, records, all);
-        for (const copy of all.slice(0, failure?.index)) sent.add(copy.topic);
+        const { copies, failures } = await (pace === undefined
+          ? sendAtOnce(producer, records, copyOf)
+          : sendPaced(producer, records, copyOf, pace));
+        const failure = await resendTooLarge(producer, records, { copies, failures });
+        for (const copy of copies.slice(0, failure?.index)) sent.add(copy.topic);
         onProgress?.(sent.count, chosen.count);
-        return failure;
+
+        const isAborted = failure === undefined && copies.length < records.length;
+        return isAborted ? { index: copies.length, error: signal?.reason } : failure;
       },
     });
 
     const { count, topics } = options.dryRun === true ? chosen : sent;
     return { count, topics };
   } catch (error) {
-    throw hasBegun ? interruptedError(topic, `${sent.count} of ${chosen.count}`, error) : error;
+    if (!hasBegun) throw error;
+    // An abort is reported only after the records that were sent are committed.
+    const repeatedMax = error === signal?.reason ? 0 : batchRecordsMax;
+    throw interruptedError(topic, `${sent.count} of ${chosen.count}`, repeatedMax, error);
   } finally {
     await producer.close();
   }
@@ -82,38 +95,6 @@ class TopicCounts implements Redriven {
   }
 }
 
-/** Sends the copies. Returns the first failure with its offset, since it may recur on every run. */
-async function send(
-  producer: ForwardingProducer,
-  records: readonly RawRecord[],
-  copies: readonly ProducerRecord[],
-): Promise<BatchFailure | undefined> {
-  const failures = await producer
-    .producer()
-    .send(copies)
-    .then(
-      () => [],
-      (error: unknown) => (error as Partial<PartialFailureError>).failures ?? [[0, error] as const],
-    );
-  for (const [index, failure] of [...failures].sort(([a], [b]) => a - b)) {
-    try {
-      if (!isTooLarge(failure)) throw failure;
-      const record = copies[index]!;
-      await producer.send([
-        { record, compression: "gzip" },
-        { record, compression: "zstd" },
-      ]);
-    } catch (error) {
-      const cause = toError(error);
-      const { topic, partition, offset } = records[index]!;
-      const location = `${topic}-${partition} at offset ${offset}`;
-      return { index, error: new Error(`${location} was not sent: ${cause.message}`, { cause }) };
-    }
-  }
-
-  return undefined;
-}
-
 function noRecordError({ record, origin }: DeadLetter): DeadLettersError {
   const { topic, partition, offset } = record;
   return new DeadLettersError(
@@ -125,11 +106,17 @@ function noRecordError({ record, origin }: DeadLetter): DeadLettersError {
   );
 }
 
-function interruptedError(topic: string, countText: string, cause: unknown): DeadLettersError {
+function interruptedError(
+  topic: string,
+  countText: string,
+  repeatedMax: number,
+  cause: unknown,
+): DeadLettersError {
+  const repeatsText =
+    repeatedMax === 0 ? "" : `, and the next redrive may send up to ${repeatedMax} a second time`;
   return new DeadLettersError(
     "INTERRUPTED",
-    `dead letters of ${topic}: ${countText} were redriven. The rest are still pending, ` +
-      `although up to ${BATCH_RECORDS_MAX} of them may also have been sent. ` +
+    `dead letters of ${topic}: ${countText} were redriven. The rest are still pending${repeatsText}. ` +
       toError(cause).message,
     { cause },
   );

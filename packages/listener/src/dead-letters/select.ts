@@ -10,6 +10,8 @@ export interface DeadLetterFilter {
   readonly key?: string | undefined;
   /** The error class name, with or without its package. */
   readonly error?: string | undefined;
+  /** The group in which the record first failed, without the suffix of a retry topic. */
+  readonly groupId?: string | undefined;
   readonly where?: ((deadLetter: DeadLetter) => boolean) | undefined;
   /** Maximum number of dead letters to select, for example to test a fix on a few. */
   readonly limit?: number | undefined;
@@ -31,11 +33,12 @@ export class FilterMatcher {
   }
 
   accept(letter: DeadLetter): boolean {
-    const { key, error, where } = this.#filter;
+    const { key, error, groupId, where } = this.#filter;
     const isSelected =
       !this.isLimitReached &&
       (key === undefined || letter.record.key?.toString() === key) &&
       (error === undefined || letter.hasError(error)) &&
+      (groupId === undefined || letter.origin?.groupId === groupId) &&
       (where === undefined || where(letter));
     if (isSelected) this.#remainingCount -= 1;
     return isSelected;
@@ -100,6 +103,7 @@ export function tooScatteredError({
     "TOO_SCATTERED",
     `${topic}-${partition}: the ${count} selected dead letters are too scattered to ` +
       "track in offset metadata, which is limited to 4,096 characters. Nothing was " +
-      "changed. Select fewer at a time, or all of them.",
+      "changed. Select fewer with a limit, and redrive or discard the pending dead letters " +
+      "between them before you select more.",
   );
 }

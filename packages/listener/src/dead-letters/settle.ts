@@ -6,7 +6,7 @@ import type { DeadLetter } from "./dead-letter.ts";
 import { RangeCursor } from "./offset-ranges.ts";
 import { RedriveClaim } from "./redrive-claim.ts";
 import { unhandledPartitions, type UnhandledPartition } from "./unhandled-partitions.ts";
-import { UnhandledReader } from "./unhandled-reader.ts";
+import { BATCH_RECORDS_MAX, UnhandledReader } from "./unhandled-reader.ts";
 
 /** Options that redriving and discarding dead letters have in common. */
 export interface SettleOptions extends DeadLetterFilter {
@@ -24,6 +24,7 @@ interface SettleCallbacks {
   readonly onSelected?: (letter: DeadLetter) => Promise<void>;
   /** Processes one batch, which is then committed. Without it, a partition is committed at once. */
   readonly processBatch?: (records: readonly RawRecord[]) => Promise<BatchFailure | undefined>;
+  readonly batchRecordsMax?: number;
 }
 
 /** The first record of a batch that failed. The records before it are still committed. */
@@ -36,14 +37,14 @@ export interface BatchFailure {
  * Selects dead letters, processes them, and commits them as handled for the topic's redrive group.
  * Returns the number selected.
  *
- * Each batch is committed after it is processed, so a crash repeats at most BATCH_RECORDS_MAX
- * records and loses none. Dead letters that arrive after the selection stay pending.
+ * Each batch is committed after it is processed, so a crash repeats at most one batch and loses
+ * no record. Dead letters that arrive after the selection stay pending.
  */
 export async function settle(
   kafka: Kafka,
   topic: string,
   { dryRun = false, confirm, signal, ...filter }: SettleOptions,
-  { onSelected, processBatch }: SettleCallbacks,
+  { onSelected, processBatch, batchRecordsMax = BATCH_RECORDS_MAX }: SettleCallbacks,
 ): Promise<number> {
   await using reader = new UnhandledReader(kafka);
   const partitions = await unhandledPartitions(kafka, topic);
@@ -66,7 +67,7 @@ export async function settle(
   });
   for (const step of steps) {
     if (processBatch !== undefined)
-      await processSelection({ ...step, reader, claim, signal }, processBatch);
+      await processSelection({ ...step, reader, claim, signal, batchRecordsMax }, processBatch);
     await commit(claim, step);
   }
 
@@ -83,10 +84,11 @@ interface ProcessStep extends Step {
   readonly reader: UnhandledReader;
   readonly claim: RedriveClaim;
   readonly signal: AbortSignal | undefined;
+  readonly batchRecordsMax: number;
 }
 
 async function processSelection(
-  { selection, partition, reader, claim, signal }: ProcessStep,
+  { selection, partition, reader, claim, signal, batchRecordsMax }: ProcessStep,
   processBatch: NonNullable<SettleCallbacks["processBatch"]>,
 ): Promise<void> {
   const { ranges } = selection;
@@ -95,12 +97,13 @@ async function processSelection(
   const readRange = { ...partition, offset, end: ranges.at(-1)!.to };
   for await (const records of reader.read(readRange, signal)) {
     const selected = records.filter((record) => selectedOffsets.has(record.offset));
-    if (selected.length === 0) continue;
-    const failure = await processBatch(selected);
-    const next =
-      failure === undefined ? selected.at(-1)!.offset + 1 : selected[failure.index]!.offset;
-    await commit(claim, { selection, partition }, next);
-    if (failure !== undefined) throw failure.error;
+    while (selected.length > 0) {
+      const batch = selected.splice(0, batchRecordsMax);
+      const failure = await processBatch(batch);
+      const next = failure === undefined ? batch.at(-1)!.offset + 1 : batch[failure.index]!.offset;
+      await commit(claim, { selection, partition }, next);
+      if (failure !== undefined) throw failure.error;
+    }
   }
   signal?.throwIfAborted();
 }
