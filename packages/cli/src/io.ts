@@ -72,7 +72,10 @@ export function processIo(): Io {
     progressLength = 0;
   };
   return {
-    out: (line) => void write(`${escapeLine(line)}\n`),
+    out: (line) => {
+      clearProgress();
+      write(`${escapeLine(line)}\n`);
+    },
     err: (line) => {
       clearProgress();
       stderr.write(`${escapeLines(line)}\n`);
