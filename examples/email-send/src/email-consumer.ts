@@ -1,4 +1,4 @@
-import { DltHandler, KafkaListener, RetryableTopic, type ListenerRecord } from "naru";
+import { DltHandler, Hold, KafkaListener, RetryableTopic, type ListenerRecord } from "naru";
 import type { Email } from "./email.ts";
 import type { MailServer } from "./mail-server.ts";
 import type { DeliveryLog } from "./delivery-log.ts";
@@ -13,12 +13,18 @@ export class EmailConsumer {
     this.#deliveries = deliveries;
   }
 
-  @KafkaListener({ topics: "email.send", groupId: "email-send-group", concurrency: 3 })
+  @KafkaListener({
+    topics: "email.send",
+    groupId: "email-send-group",
+    concurrency: 3,
+    rateLimit: { calls: 100, perMs: 1000 },
+  })
   @RetryableTopic({ attempts: 5, backoff: { delay: 1000, multiplier: 2 }, dltTopicSuffix: ".dlt" })
   async consume(message: string, record: ListenerRecord): Promise<void> {
     const email = JSON.parse(message) as Email;
     this.#deliveries.arrived(email, record.retryPosition?.topic ?? record.topic);
-    await this.#server.send(email);
+    const response = await this.#server.send(email);
+    if (response.status === 429) throw new Hold("rate limit", { delayMs: response.retryAfterMs });
     this.#deliveries.ended(email, `sent at try ${record.attempt}`);
   }
 

@@ -3,12 +3,13 @@
  *
  * Sends 300 emails to a topic. A listener passes them to a mail server, where 30 fail twice and 6
  * always fail. Failed emails are retried through retry topics after 1, 2, 4 and 8 seconds, and go
- * to the dead-letter topic after the fifth attempt.
+ * to the dead-letter topic after the fifth attempt. The server takes 100 requests a second, and so
+ * does the listener.
  *
  *   npm start                                   with an embedded in-memory broker
  *   npm start -- --bootstrap-server HOST:PORT   with an existing broker
  *
- * After about 16 seconds, prints the number of emails per outcome, and the topics that two of the
+ * After about 20 seconds, prints the number of emails per outcome, and the topics that two of the
  * emails passed through.
  */
 import { parseArgs } from "node:util";
@@ -44,7 +45,8 @@ async function main(): Promise<void> {
 
   const deliveries = new DeliveryLog(EMAILS);
   await using listeners = new KafkaListeners(kafka);
-  listeners.register(new EmailConsumer(new MailServer(), deliveries));
+  const server = new MailServer();
+  listeners.register(new EmailConsumer(server, deliveries));
   await listeners.start();
 
   const kafkaTemplate = new KafkaTemplate(kafka);
@@ -53,6 +55,7 @@ async function main(): Promise<void> {
   await deliveries.finished;
 
   for (const [end, count] of deliveries.count()) console.log(`${String(count).padStart(5)} ${end}`);
+  console.log(`${server.refusedCount} requests exceeded the rate limit.`);
   console.log(`\nEmail 3, whose server is busy:\n${deliveries.draw(3)}`);
   console.log(`\nEmail 7, whose server does not exist:\n${deliveries.draw(7)}`);
 }

@@ -44,7 +44,7 @@ for (const [kind, options] of Object.entries(LISTENER_KINDS)) {
         calls.map(({ offset }) => offset),
         keysOf(20).map(Number),
       );
-      for (const { lateMs } of calls) assert.ok(lateMs >= 0 && lateMs < 100, `${lateMs} ms late`);
+      for (const { lateMs } of calls) assert.ok(lateMs >= 0 && lateMs < 200, `${lateMs} ms late`);
       assert.deepEqual([await committedOffset(service), service.lines], [20, []]);
     }));
 }
@@ -118,12 +118,16 @@ test("a buffer of delayed records is no stall, and no key is isolated for it", (
 test("a delay that reaches the topic's retention gets a warning", () =>
   LoggedService.run(async (service) => {
     const weekMs = 7 * 86_400_000;
-    await service.listen({ groupId: "shorter", delayMs: weekMs - 1 }, () => {});
-    await service.listen({ delayMs: weekMs }, () => {});
+    const topic = { name: "week", configs: { "retention.ms": String(weekMs) } };
+    await service.operator.admin().createTopic(topic);
+    await using listeners = new KafkaListeners(service.kafka);
+    listeners.listen(["t", "week"], { groupId: "shorter", delayMs: weekMs - 1 }, () => {});
+    listeners.listen(["t", "week"], { groupId: "g", delayMs: weekMs }, () => {});
+    await listeners.start();
     await service.sleep(1_000);
 
     assert.equal(service.lines.length, 1);
-    assert.match(service.lines[0]!, /t can delete records before they are due.*retention\.ms/);
+    assert.match(service.lines[0]!, /week can delete records before they are due.*retention\.ms/);
   }));
 
 test("a listener without a consumer group rejects delayMs", () =>

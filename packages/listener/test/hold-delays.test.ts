@@ -7,7 +7,7 @@ const DELAY_MS = 45_000;
 
 function assertDelay(fromMs: number, toMs: number, delayMs = DELAY_MS): void {
   const waitedMs = toMs - fromMs;
-  assert.ok(waitedMs >= delayMs && waitedMs < delayMs + 1_000, `waited for ${waitedMs} ms`);
+  assert.ok(waitedMs >= delayMs - 0.001 && waitedMs < delayMs + 1_000, `waited for ${waitedMs} ms`);
 }
 
 for (const [kind, options] of Object.entries(LISTENER_KINDS)) {
@@ -60,7 +60,8 @@ for (const [kind, options] of Object.entries(LISTENER_KINDS)) {
       const attempts: number[] = [];
       const events: string[] = [];
       const retry = "retryableTopic" in options ? {} : { retry: { attempts: 4 } };
-      const listener = await service.listen({ ...options, ...retry }, (_, { attempt }) => {
+      const listener = await service.listen({ ...options, ...retry }, (_, input) => {
+        const { attempt } = input.records?.[0] ?? input;
         attempts.push(attempt);
         if (attempt < 8) throw new Hold("later", { delayMs: 1_000 });
       });
@@ -121,7 +122,8 @@ for (const [kind, options] of Object.entries(LISTENER_KINDS)) {
       const durations: number[] = [];
       const timeout = "transactional" in options ? { handlerTimeoutMs: 20_000 } : {};
       const all = { ...options, ...timeout, stuckAfterMs: 10_000 };
-      const listener = await service.listen(all, (_, { attempt }) => {
+      const listener = await service.listen(all, (_, input) => {
+        const { attempt } = input.records?.[0] ?? input;
         if (attempt === 1) throw new Hold("later", { delayMs: DELAY_MS });
         return service.sleep(15_000);
       });

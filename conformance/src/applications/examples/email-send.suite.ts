@@ -27,7 +27,8 @@ export const emailSend: Suite = {
         "30 sent at try 3",
         "6 dead: there is no gone.example",
       ]);
-      assert.match(stdout, /^ *15\.\d s +└─▶ email\.send\.dlt/m);
+      assert.match(stdout, /^0 requests exceeded the rate limit/m);
+      assert.match(stdout, /^ *1[5-7]\.\d s +└─▶ email\.send\.dlt/m);
     });
   },
 };

@@ -3,10 +3,13 @@ import { Fifo, type Clock, type Timer } from "@naru/runtime";
 import type { RawRecord } from "../delivery/delivery.ts";
 import { batchMemoryOf } from "./record-memory.ts";
 
+/** Timers do not follow the wall clock when it is set, or while the machine is suspended. */
+const CHECK_MS = 1_000;
+
 export interface DelayedRecordsOptions {
   readonly clock: Clock;
   readonly delayMs: number;
-  /** Called when the first record has become due. */
+  /** Called when the first record may have become due. */
   readonly onDue: () => void;
 }
 
@@ -64,7 +67,7 @@ export class DelayedRecords {
       this.#sightings.push({ endOffset, timeMs });
   }
 
-  /** Removes up to `countMax` due records. If none is due, `onDue` follows when one is. */
+  /** Removes up to `countMax` due records. If none is due, `onDue` follows later. */
   takeDue(countMax: number): ConsumerBatch<RawRecord> | undefined {
     if (this.#isClosed || this.#timer !== undefined || this.count === 0) return undefined;
 
@@ -76,10 +79,13 @@ export class DelayedRecords {
     if (records.length > 0) return { ...batch, [Symbol.iterator]: () => records.values() };
 
     // Mark: a record waits for the listener's delay
-    this.#timer = this.#options.clock.schedule(this.#firstDueMs() - nowMs, () => {
-      this.#timer = undefined;
-      this.#options.onDue();
-    });
+    this.#timer = this.#options.clock.schedule(
+      Math.min(this.#firstDueMs() - nowMs, CHECK_MS),
+      () => {
+        this.#timer = undefined;
+        this.#options.onDue();
+      },
+    );
     return undefined;
   }
 
