@@ -150,6 +150,8 @@ export const trials: Readonly<Record<string, Trial>> = {
     assert.match(await reader.runProgram(), /id: 'A-1', totalCents: 1250/);
   },
 
+  "rate-limits-and-delays": (reader) => expectOutput(reader.startService(), reader.block("text")),
+
   "retry-topics": (reader) => expectOutput(reader.startService(), reader.block("text")),
 
   async "schema-registry"(reader) {

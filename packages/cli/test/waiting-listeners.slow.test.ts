@@ -57,7 +57,11 @@ for (const options of [{}, { ordering: "key" }, { transactional: true }] as cons
 }
 
 test("a reminder that fails when it is due stalls its group", async () => {
-  assert.deepEqual(await healthsOf({ delayMs: DELAY_MS }, () => assert.fail()), ["ok", "stalled"]);
+  assert.deepEqual(await healthsOf({ delayMs: DELAY_MS }, () => assert.fail()), [
+    "ok",
+    "behind",
+    "stalled",
+  ]);
 });
 
 test("a backlog that grows behind short holds is behind, also after a restart", async () => {

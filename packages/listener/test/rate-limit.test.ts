@@ -165,8 +165,8 @@ for (const options of [{}, { transactional: true }]) {
     LoggedService.run(async (service) => {
       const calls: string[] = [];
       await service.send(keysOf(40));
-      await service.listen({ ...options, batch: true, rateLimit }, (keys, { attempt }) => {
-        if (calls.push(`${keys[0]}+${keys.length} in ${attempt}`) <= 2)
+      await service.listen({ ...options, batch: true, rateLimit }, (keys, { records }) => {
+        if (calls.push(`${keys[0]}+${keys.length} in ${records[0]!.attempt}`) <= 2)
           throw new Hold("rate limit", { delayMs: 1_000 });
       });
       await service.sleep(10_000);
