@@ -2,13 +2,15 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { importCompiled } from "@naru/harness/compile-decorators";
 import { BROKER, withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
-import { Hold } from "@naru/nestjs";
+import { Hold, type ListenerRecord } from "@naru/nestjs";
 import { silentLogger } from "@naru/runtime";
+import type { DynamicModule } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
-import type * as App from "./apps/reminder-app.ts";
 
 const source = new URL("apps/reminder-app.ts", import.meta.url);
-const { reminderModule } = (await importCompiled(source, "legacy")) as typeof App;
+const { reminderModule } = (await importCompiled(source, "legacy")) as {
+  reminderModule: (options: object, remind: (record: ListenerRecord) => void) => DynamicModule;
+};
 
 test("a provider's listener has a delay and a rate limit, and its hold uses no attempt", () =>
   withSimulatedBroker(1, async (sim, kafka) => {
