@@ -3,6 +3,7 @@ import { RecordData, type RecordParts } from "@naru/client/parts";
 import type { Failure, RawRecord } from "../delivery/delivery.ts";
 import type { WorkItem } from "../delivery/work-item.ts";
 import { deliveryCountOf, type Attempt, type RecordPosition } from "../listener-record.ts";
+import { deserializedParts } from "./deserialized-parts.ts";
 
 /** The record for one call of a handler. */
 export class HandledRecord extends RecordData implements Attempt {
@@ -25,21 +26,19 @@ export class HandledRecord extends RecordData implements Attempt {
     this.prototype.constructor = Object;
   }
 
-  /** Deserializes a record. Rejects if the value's serde or an asynchronous key serde fails. */
-  static async of(work: WorkItem, record: RawRecord, topic: Topic): Promise<HandledRecord> {
+  /**
+   * Deserializes a record, and returns a promise only if a serde does. Fails if the value's serde
+   * or an asynchronous key serde fails.
+   */
+  static of(work: WorkItem, record: RawRecord, topic: Topic): HandledRecord | Promise<HandledRecord> {
+    const parts = deserializedParts(record, topic);
+    if (parts instanceof Promise) return HandledRecord.#after(work, record, parts);
+    return new HandledRecord(work, record, parts);
+  }
+
+  static async #after(work: WorkItem, record: RawRecord, pending: Promise<RecordParts>): Promise<HandledRecord> {
     const { attempt, failure, callCount } = work;
-    const read = (part: "key" | "value"): unknown => {
-      const context = { topic: topic.name, headers: record.headers, isKey: part === "key" };
-      return record[part] === null ? null : topic[part].deserialize(record[part], context);
-    };
-    const isKeyAsync = topic.key.async === true;
-    const key = isKeyAsync ? await read("key") : undefined;
-    const parts = {
-      value: await read("value"),
-      get key() {
-        return isKeyAsync ? key : read("key");
-      },
-    };
+    const parts = await pending;
 
     // The attempt may have timed out while a serde was running.
     const handled = new HandledRecord(work, record, parts);

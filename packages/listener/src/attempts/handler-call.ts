@@ -22,28 +22,35 @@ export interface HandlerCallOptions {
 export function createHandlerCall(options: HandlerCallOptions): (work: WorkItem) => unknown {
   const handler = options.handler as (message: unknown, record: HandledRecord) => unknown;
 
-  const decodeAndCall = async (work: WorkItem, topic: Topic): Promise<unknown> => {
-    const { transaction } = work;
-    let handled: HandledRecord;
-    try {
-      handled = await HandledRecord.of(work, work.record, topic);
-    } catch (error) {
-      throw serdeFailure(work.record, error);
-    }
-
+  const callTyped = (handled: HandledRecord, transaction: WorkItem["transaction"]): unknown => {
     transaction?.attachTo(handled);
     return handler(handled.value, handled);
   };
 
   return (work) => {
-    const { record } = work;
+    const { record, transaction } = work;
     const topic = options.topics.get(work.sourceTopic);
-    if (topic !== undefined) return decodeAndCall(work, topic);
+    if (topic === undefined) {
+      const handled = new HandledRecord(work, record);
+      transaction?.attachTo(handled);
+      return handler(record.value?.toString() ?? "", handled);
+    }
 
-    const handled = new HandledRecord(work, record);
-    work.transaction?.attachTo(handled);
-    return handler(record.value?.toString() ?? "", handled);
+    const handled = deserialize(work, record, topic);
+    if (handled instanceof Promise) return handled.then((each) => callTyped(each, transaction));
+    return callTyped(handled, transaction);
   };
+}
+
+/** Like `HandledRecord.of`, but fails with the `serdeFailure`. */
+export function deserialize(work: WorkItem, record: RawRecord, topic: Topic): HandledRecord | Promise<HandledRecord> {
+  try {
+    const handled = HandledRecord.of(work, record, topic);
+    if (!(handled instanceof Promise)) return handled;
+    return handled.catch((error: unknown) => Promise.reject(serdeFailure(record, error)));
+  } catch (error) {
+    throw serdeFailure(record, error);
+  }
 }
 
 /** Returns the failure for a serde's error: a `Reject`, unless the serde has asked for a retry. */

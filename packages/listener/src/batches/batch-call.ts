@@ -113,7 +113,8 @@ async function deserialize(work: Work, topic: Topic): Promise<BatchContents> {
     if (lane !== undefined && failedLanes.has(lane)) continue;
 
     try {
-      records.push(await HandledRecord.of(work, raw, topic));
+      const handled = HandledRecord.of(work, raw, topic);
+      records.push(handled instanceof Promise ? await handled : handled);
       raws.push(raw);
     } catch (error) {
       const thrown = serdeFailure(raw, error);
