@@ -51,7 +51,7 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
   ],
   NARU_HOLDS_PASS_ATTEMPTS: [
     "A record is called more often than `attempts`, because a `Hold` with `delayMs` uses no attempt.",
-    "If the record may never be ready, check its age and throw a `Reject`. " +
+    "If the record may never be ready, check its age or `record.attempt`, and throw a `Reject`. " +
       "A wait that ends by itself, such as a rate limit, needs no change.",
   ],
   NARU_INCOMPLETE_LOGGER: ["The `logger` of a `Kafka` has no `warn` method.", "Add the method."],

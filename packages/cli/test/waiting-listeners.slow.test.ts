@@ -71,7 +71,14 @@ test("a backlog that grows behind short holds is behind, also after a restart", 
   assert.deepEqual(healths, ["ok", "behind"]);
 });
 
-test("a record that is held again and again is late only if it blocks others", async () => {
+test("a provider that always responds with 429 is reported, also with key order", async () => {
+  const healths = await healthsOf({ ordering: "key" }, () => {
+    throw new Hold("rate limit", { delayMs: 30_000 });
+  });
+  assert.deepEqual(healths, ["ok", "behind"]);
+});
+
+test("a record that is held again and again is late only if others wait too", async () => {
   const holdFirst: Handler = ({ offset }) => {
     if (offset === 0) throw new Hold("not paid", { delayMs: 10_000 });
   };

@@ -12,7 +12,7 @@ export interface StuckPartition extends TopicPartition {
   /** Offset of the first such record. */
   readonly offset: number;
   readonly attempt: number;
-  /** Time since its first attempt began, or since its last `Hold` was due. */
+  /** Time since its first attempt began, or the first after its last `Hold` with a delay. */
   readonly durationMs: number;
 }
 

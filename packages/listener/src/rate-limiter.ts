@@ -20,8 +20,6 @@ export class RateLimiter {
   readonly #waiters = new Set<() => void>();
   #nextMs = -Infinity;
   #nextRespacedMs = -Infinity;
-  /** How late the last timer was. Above 1,000 calls a second, each tick must start several. */
-  #catchUpMs = 0;
   #timer: Timer | undefined;
 
   constructor({ calls, perMs }: RateLimit, clock: Clock) {
@@ -42,7 +40,9 @@ export class RateLimiter {
 
   /** Counts a call that started at this time. */
   count(startMs: number): void {
-    this.#nextMs = Math.max(this.#nextMs, startMs - this.#catchUpMs) + this.#intervalMs;
+    // A slightly late call keeps the schedule, so that one timer can start several calls.
+    const isOnSchedule = startMs - this.#nextMs <= this.#marginMs / 2;
+    this.#nextMs = (isOnSchedule ? this.#nextMs : startMs) + this.#intervalMs;
   }
 
   /** Wraps a processing step, which counts if it begins an attempt. Others call no handler. */
@@ -99,8 +99,6 @@ export class RateLimiter {
   }
 
   #wakeWaiters(): void {
-    const lateMs = this.#clock.monotonicMs() - this.#nextMs;
-    this.#catchUpMs = Math.max(0, Math.min(lateMs, this.#marginMs / 2));
     this.#timer = undefined;
 
     for (const waiter of Array.from(this.#waiters)) {

@@ -140,6 +140,20 @@ test("a backlog behind the limit is no stall, and its keys keep their order unis
     assert.deepEqual([service.lines, listener.state().rereadBytes], [[], 0]);
   }));
 
+test("held records that wait for their turn are not stuck", () =>
+  LoggedService.run(async (service) => {
+    const options = { ordering: "key", concurrency: 4, rateLimit, stuckAfterMs: 2_000 };
+    const endMs = service.nowMs + 15_000;
+    let doneCount = 0;
+    await service.listen(options, () => {
+      if (service.nowMs < endMs) throw new Hold("quota", { delayMs: endMs - service.nowMs });
+      doneCount += 1;
+    });
+    await service.send(keysOf(100));
+    await service.sleep(30_000);
+    assert.deepEqual([doneCount, service.lines], [100, []]);
+  }));
+
 test("calls that have waited for a serde do not start together", () =>
   LoggedService.run(async (service) => {
     const callsMs: number[] = [];

@@ -36,9 +36,9 @@ export interface Job<Input, Output> {
   readonly exportName: string;
   /**
    * The job's function, for a runtime without threads. Input and output must support structured
-   * cloning.
+   * cloning. The signal is created when it is first read, which costs as much as a small job.
    */
-  readonly run: (input: Input, signal: AbortSignal) => Output;
+  readonly run: (input: Input, context: { readonly signal: AbortSignal }) => Output;
 }
 
 /**

@@ -16,7 +16,7 @@ export interface PartitionWait {
   readonly delayMs: number;
   /** The latest due time of a `Hold` on the oldest unfinished record, since the epoch, or 0. */
   readonly dueMs: number;
-  /** How long that record had been overdue before its holds began. They do not excuse this time. */
+  /** How long that record had been overdue when it was held. The hold does not excuse this time. */
   readonly lateMs: number;
 }
 

@@ -4,7 +4,10 @@ import type { RawRecord } from "../delivery/delivery.ts";
 import { isPromise } from "./attempts.ts";
 
 /** Deserializes the value, and the key if its serde is asynchronous. Others are read on demand. */
-export function deserializedParts(record: RawRecord, topic: Topic): RecordParts | Promise<RecordParts> {
+export function deserializedParts(
+  record: RawRecord,
+  topic: Topic,
+): RecordParts | Promise<RecordParts> {
   if (topic.key.async === true) return withAsyncKey(record, topic);
 
   const value = read(record, topic, "value");

@@ -30,13 +30,21 @@ export class HandledRecord extends RecordData implements Attempt {
    * Deserializes a record, and returns a promise only if a serde does. Fails if the value's serde
    * or an asynchronous key serde fails.
    */
-  static of(work: WorkItem, record: RawRecord, topic: Topic): HandledRecord | Promise<HandledRecord> {
+  static of(
+    work: WorkItem,
+    record: RawRecord,
+    topic: Topic,
+  ): HandledRecord | Promise<HandledRecord> {
     const parts = deserializedParts(record, topic);
     if (parts instanceof Promise) return HandledRecord.#after(work, record, parts);
     return new HandledRecord(work, record, parts);
   }
 
-  static async #after(work: WorkItem, record: RawRecord, pending: Promise<RecordParts>): Promise<HandledRecord> {
+  static async #after(
+    work: WorkItem,
+    record: RawRecord,
+    pending: Promise<RecordParts>,
+  ): Promise<HandledRecord> {
     const { attempt, failure, callCount } = work;
     const parts = await pending;
 

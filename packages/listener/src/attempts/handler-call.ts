@@ -43,7 +43,11 @@ export function createHandlerCall(options: HandlerCallOptions): (work: WorkItem)
 }
 
 /** Like `HandledRecord.of`, but fails with the `serdeFailure`. */
-export function deserialize(work: WorkItem, record: RawRecord, topic: Topic): HandledRecord | Promise<HandledRecord> {
+export function deserialize(
+  work: WorkItem,
+  record: RawRecord,
+  topic: Topic,
+): HandledRecord | Promise<HandledRecord> {
   try {
     const handled = HandledRecord.of(work, record, topic);
     if (!(handled instanceof Promise)) return handled;

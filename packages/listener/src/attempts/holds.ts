@@ -41,6 +41,6 @@ function warnOfHolds(owner: WarningOwner, held: Delivery, attempts: number): voi
     "NARU_HOLDS_PASS_ATTEMPTS",
     `listener: ${topic}-${partition} at offset ${offset} is still held after ${held.attempt} ` +
       `calls. A Hold with delayMs uses no attempt, so attempts (${attempts}) does not end the ` +
-      "wait. To give up on a record, check its age and throw a Reject.",
+      "wait. To give up on a record, check its age or record.attempt, and throw a Reject.",
   );
 }

@@ -75,6 +75,8 @@ export class Delivery extends WorkItem {
   declare retryAtMs?: number | undefined;
   /** When its latest `Hold` with a delay is due, in monotonic milliseconds. */
   declare heldUntilMs?: number | undefined;
+  /** When it was first called after that `Hold`, or -1 until then. */
+  declare private resumedMs?: number | undefined;
   /** Why its dead letter cannot be written until an operator acts. */
   declare stopReason?: string | undefined;
   /** With transactions: how many forms of its copy were rejected. */
@@ -107,9 +109,19 @@ export class Delivery extends WorkItem {
     this.nextOffset = nextOffset;
   }
 
-  /** The time from which it can become stuck, or -1 before its first attempt. */
+  /** The time from which it can become stuck, or -1 while it waits for its first or a held call. */
   get overdueFromMs(): number {
-    return this.beganMs < 0 ? -1 : (this.heldUntilMs ?? this.beganMs);
+    return this.resumedMs ?? this.beganMs;
+  }
+
+  markHeld(untilMs: number): void {
+    this.heldUntilMs = untilMs;
+    this.resumedMs = -1;
+  }
+
+  override markBegun(nowMs: number): void {
+    super.markBegun(nowMs);
+    if (this.resumedMs === -1) this.resumedMs = Math.max(nowMs, this.heldUntilMs!);
   }
 }
 

@@ -5,6 +5,8 @@ import { batchMemoryOf } from "./record-memory.ts";
 
 /** Timers do not follow the wall clock when it is set, or while the machine is suspended. */
 const CHECK_MS = 1_000;
+/** The records that are still in the log may have future timestamps too. */
+const SIGHTINGS_PER_DELAY = 1_000;
 
 export interface DelayedRecordsOptions {
   readonly clock: Clock;
@@ -38,7 +40,6 @@ export class DelayedRecords {
   count = 0;
   readonly #options: DelayedRecordsOptions;
   readonly #batches = new Fifo<WaitingBatch>();
-  /** Only batches with a future or missing timestamp add one. */
   readonly #sightings = new Fifo<Sighting>();
   #timer: Timer | undefined;
   #isClosed = false;
@@ -62,8 +63,11 @@ export class DelayedRecords {
 
     const timeMs = this.#options.clock.nowMs();
     const endOffset = Math.max(batch.highWatermark, records[0]!.offset + 1);
-    const isSighted = endOffset <= (this.#sightings.last()?.endOffset ?? 0);
-    if (!isSighted && records.some(({ timestamp }) => timestamp > timeMs || timestamp < 0))
+    const last = this.#sightings.last() ?? { endOffset: 0, timeMs: -Infinity };
+    const isSampled = timeMs - last.timeMs >= this.#options.delayMs / SIGHTINGS_PER_DELAY;
+    const needsSighting = ({ offset, timestamp }: RawRecord): boolean =>
+      offset >= last.endOffset && (timestamp > timeMs || timestamp < 0);
+    if (endOffset > last.endOffset && (isSampled || records.some(needsSighting)))
       this.#sightings.push({ endOffset, timeMs });
   }
 

@@ -27,16 +27,16 @@ export class PublishedWaits {
   }
 
   /** Records a hold. Times are since the epoch. */
-  onHeld(delivery: Delivery, hold: { nowMs: number; dueMs: number; blocksOthers: boolean }): void {
-    const { nowMs, dueMs, blocksOthers } = hold;
+  onHeld(delivery: Delivery, hold: { nowMs: number; dueMs: number; isAlone: boolean }): void {
+    const { nowMs, dueMs, isAlone } = hold;
     const { timestamp } = delivery.record;
     this.#usualAgeMs = Math.max(
       this.#usualAgeMs ?? dueMs - timestamp - this.#last.lateMs,
       dueMs - nowMs + this.#delayMs,
     );
 
-    // Repeated holds add to the lateness only of the records that they block.
-    const previous = blocksOthers ? undefined : this.#held.get(delivery);
+    // Many records that are held again and again are an outage, which must not stay hidden.
+    const previous = isAlone ? this.#held.get(delivery) : undefined;
     const lateMs = previous?.lateMs ?? Math.max(0, nowMs - timestamp - this.#usualAgeMs);
     this.#held.set(delivery, { dueMs: Math.ceil(dueMs), lateMs: Math.floor(lateMs) });
   }

@@ -124,7 +124,7 @@ export class Verdicts {
     this.#retryAt(worker, delivery, retry.retryAtMs);
     if (retry.isRequested !== true) return;
 
-    delivery.heldUntilMs = retry.retryAtMs;
+    delivery.markHeld(retry.retryAtMs);
     this.#options.onHeld?.(worker, delivery);
   }
 

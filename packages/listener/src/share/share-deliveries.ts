@@ -177,8 +177,7 @@ export class ShareDeliveries {
     this.#queue.remove(job);
     if (!job.hasFailed) this.#backpressure.recordFailure(job);
     job.hasFailed = true;
-    if (verdict !== "redeliver" && verdict.isRequested)
-      job.delivery.heldUntilMs = verdict.retryAtMs;
+    if (verdict !== "redeliver" && verdict.isRequested) job.delivery.markHeld(verdict.retryAtMs);
     const delayMs = verdict === "redeliver" ? 0 : verdict.retryAtMs - clock.monotonicMs();
     job.backoffTimer = clock.schedule(Math.max(0, delayMs), () => {
       if (this.#isDeadLetter(job)) void this.#attempt(job);

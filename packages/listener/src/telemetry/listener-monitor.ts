@@ -79,7 +79,7 @@ export class ListenerMonitor {
     let isIdle = !this.#options.hasDelayedRecords();
     for (const delivery of unprocessed()) {
       isIdle = false;
-      if (delivery.beganMs < 0 || delivery.stopReason !== undefined) continue;
+      if (delivery.overdueFromMs < 0 || delivery.stopReason !== undefined) continue;
       const reportMs = this.#nextReportMs.get(delivery) ?? 0;
       const dueMs = Math.max(reportMs, delivery.overdueFromMs + stuckAfterMs);
       if (dueMs > nowMs) nextMs = Math.min(nextMs, dueMs);

@@ -2,7 +2,8 @@ import { causesOf, describeThrown, jobUrl, type Job } from "@naru/runtime";
 import { holdDelayOf, isHold, isReject, throwIfFailure } from "../hold-and-reject.ts";
 import type { Attempt, ListenerRecord } from "../listener-record.ts";
 
-type Bytes = Uint8Array<ArrayBuffer> | null;
+/** A few bytes travel as Latin-1 text, which costs a fraction of a transferred buffer. */
+export type Bytes = Uint8Array<ArrayBuffer> | string | null;
 
 /** A record in a form that structured clone can pass to a worker thread. */
 export interface RecordForThread
@@ -42,19 +43,32 @@ export interface SerializedError {
 
 type AnyFunction = (message: unknown, record: unknown) => unknown;
 
+/** The loaded handlers of this thread, by module URL. */
+const handlers = new Map<string, AnyFunction>();
+
 /** Calls the default export of the user's module. Runs on a worker thread. */
 export async function callHandler(
   { moduleUrl, isAnswer, record, decoded }: HandlerInput,
-  signal: AbortSignal,
+  context: { readonly signal: AbortSignal },
 ): Promise<HandlerOutcome> {
-  const handler = await defaultExportOf(moduleUrl);
-  const raw = { key: asBuffer(record.raw.key), value: asBuffer(record.raw.value) };
-  const pairs = record.headers.map(([name, value]) => [name, asBuffer(value)] as const);
+  const handler = handlers.get(moduleUrl) ?? (await defaultExportOf(moduleUrl));
+  const raw = { key: bufferOf(record.raw.key), value: bufferOf(record.raw.value) };
+  const pairs = record.headers.map(([name, value]) => [name, bufferOf(value)] as const);
   const headers = Object.assign(pairs, {
     get: (name: string) => pairs.findLast(([each]) => each === name)?.[1],
   });
   const { message, key, value } = decoded ?? { ...raw, message: raw.value?.toString() ?? "" };
-  const handled = { ...record, raw, headers, signal, key: asBuffer(key), value: asBuffer(value) };
+  const handled = Object.assign(record, {
+    raw,
+    headers,
+    key: asBuffer(key),
+    value: asBuffer(value),
+  });
+  Object.defineProperty(handled, "signal", {
+    enumerable: true,
+    configurable: true,
+    get: () => context.signal,
+  });
 
   try {
     const result = await handler(asBuffer(message), handled);
@@ -101,8 +115,17 @@ async function defaultExportOf(moduleUrl: string): Promise<AnyFunction> {
   };
   // TypeScript's CommonJS output nests the default export one level deeper.
   const handler = typeof found === "function" ? found : (found as { default?: unknown })?.default;
-  if (typeof handler === "function") return handler as AnyFunction;
+  if (typeof handler === "function") return handlers.getOrInsert(moduleUrl, handler as AnyFunction);
   throw new TypeError(`${moduleUrl} must export the handler function as its default export.`);
+}
+
+/** The buffer is not pooled, so that small and large values both fill their `ArrayBuffer`. */
+function bufferOf(bytes: Bytes): Buffer | null {
+  if (typeof bytes !== "string") return asBuffer(bytes);
+
+  const buffer = Buffer.alloc(bytes.length);
+  buffer.write(bytes, "latin1");
+  return buffer;
 }
 
 /** A Buffer comes out of structured clone as a plain Uint8Array. */

@@ -6,9 +6,13 @@ import { Hold, Reject } from "../hold-and-reject.ts";
 import {
   callHandlerJob,
   loadHandlerJob,
+  type Bytes,
   type HandlerInput,
   type SerializedError,
 } from "./call-handler.job.ts";
+
+/** Larger keys and values are transferred, which has a high fixed cost. */
+const TEXT_BYTES_MAX = 16_384;
 
 export interface ModuleHandlerOptions {
   readonly url: URL;
@@ -62,8 +66,10 @@ export class ModuleHandler {
 
   #inputOf(message: unknown, record: HandledRecord, transfer: ArrayBuffer[]): HandlerInput {
     // Copy the bytes, because a Buffer may be a view of a larger one that would be cloned whole.
-    const copyForTransfer = (bytes: Uint8Array | null): Uint8Array<ArrayBuffer> | null => {
+    const copyForTransfer = (bytes: Buffer | null): Bytes => {
       if (bytes === null) return null;
+      if (bytes.length <= TEXT_BYTES_MAX) return bytes.toString("latin1");
+
       const copy = new Uint8Array(bytes);
       transfer.push(copy.buffer);
       return copy;

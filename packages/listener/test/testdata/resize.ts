@@ -5,6 +5,7 @@ import { Hold, Reject, type ListenerRecord } from "@naru/listener";
 export default async function work(message: string, record: ListenerRecord): Promise<unknown> {
   const { attempt, failure, headers, key, value, partition } = record;
   if (message === "reply") return `${message} without key: ${key === null}`;
+  if (headers.get("echo")) return [key, value, headers.get("echo")].map((each) => Buffer.from((each as Buffer).buffer).toString("hex")).join();
   if (message === "reject") throw new Reject("invalid");
   if (message === "returned") return new Reject("invalid");
   if (message === "delayed") throw new Hold("not yet", { delayMs: 60_000 });

@@ -5,6 +5,7 @@ import * as fs from "node:fs";
 import * as os from "node:os";
 import * as path from "node:path";
 import { after, test } from "node:test";
+import { pathToFileURL } from "node:url";
 
 import { jobUrl, type Job } from "../workers.ts";
 import { NodeWorkers } from "./node-workers.ts";
@@ -22,6 +23,17 @@ test("all jobs complete when there are more jobs than threads", async () => {
     doubled,
     numbers.map((number) => number * 2),
   );
+});
+
+test("a module is looked up once, not for each job", async () => {
+  using directory = fs.mkdtempDisposableSync(path.join(os.tmpdir(), "naru-workers-"));
+  const stem = path.join(directory.path, "triple.job");
+  fs.writeFileSync(`${stem}.mjs`, "export const triple = (number) => 3 * number;");
+  const job = { ...double, moduleUrl: pathToFileURL(`${stem}.ts`).href, exportName: "triple" };
+  assert.equal(await workers.run(job, 1), 3);
+
+  fs.rmSync(`${stem}.mjs`);
+  assert.equal(await workers.run(job, 2), 6);
 });
 
 test("a transferred buffer is moved, not copied", async () => {

@@ -13,6 +13,7 @@ import { setTimeout } from "./real-time.ts";
  */
 const threadSource = `
 import("node:worker_threads").then(({ parentPort }) => {
+  const modules = new Map();
   let job;
   parentPort.on("message", async ({ moduleUrl, exportName, input, abort }) => {
     if (abort !== undefined) {
@@ -21,12 +22,13 @@ import("node:worker_threads").then(({ parentPort }) => {
     }
     job = new AbortController();
     try {
-      const run = (await import(moduleUrl))[exportName];
+      if (!modules.has(moduleUrl)) modules.set(moduleUrl, await import(moduleUrl));
+      const run = modules.get(moduleUrl)[exportName];
       if (typeof run !== "function") {
         throw new Error(moduleUrl + ": has no function named " + exportName +
           ". A job names an export of its module.");
       }
-      parentPort.postMessage({ output: await run(input, job.signal) });
+      parentPort.postMessage({ output: await run(input, job) });
     } catch (error) {
       parentPort.postMessage({ error });
     }
@@ -57,6 +59,8 @@ export class NodeWorkers implements Workers {
   readonly #threadCountMax: number;
   readonly #threads = new Set<Thread>();
   readonly #waiting: Task[] = [];
+  /** The located modules. A search blocks on the file system. */
+  readonly #moduleUrls = new Map<string, string | undefined>();
   #isClosed = false;
 
   constructor(threadCountMax: number) {
@@ -75,7 +79,7 @@ export class NodeWorkers implements Workers {
         return;
       }
 
-      const moduleUrl = locateModule(job.moduleUrl);
+      const moduleUrl = this.#moduleUrls.getOrInsertComputed(job.moduleUrl, locateModule);
       if (moduleUrl === undefined && job.moduleUrl.endsWith(".job.ts")) {
         resolve(runOnMainThread(job, input, signal));
         return;
@@ -186,7 +190,7 @@ async function runOnMainThread<Input, Output>(
   );
 
   signal.throwIfAborted();
-  return await job.run(input, signal);
+  return await job.run(input, { signal });
 }
 
 /** Signals the job, and terminates the thread if the job keeps running, as a busy loop would. */

@@ -33,7 +33,7 @@ export class SimulatedWorkers implements Workers {
           return;
         }
         const run = async (): Promise<Awaited<Output>> =>
-          structuredClone(await job.run(clonedInput, signal));
+          structuredClone(await job.run(clonedInput, { signal }));
         run().then(resolve, reject);
       });
     });

@@ -17,7 +17,7 @@ export function endThread(): never {
 }
 
 /** Waits for the abort, and resolves to its reason. */
-export function waitForAbort(_input: number, signal: AbortSignal): Promise<string> {
+export function waitForAbort(_input: number, { signal }: { signal: AbortSignal }): Promise<string> {
   return new Promise((resolve) => {
     // The abort can arrive while the thread imports this module.
     if (signal.aborted) resolve(String(signal.reason));
