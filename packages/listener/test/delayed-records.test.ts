@@ -71,14 +71,14 @@ test("a backlog with future timestamps waits for delayMs once, and an old record
 test("a future timestamp beyond the buffer delays the records behind it only briefly", () =>
   LoggedService.run(async (service) => {
     let [count, lateMsMax] = [0, 0];
-    await service.listen({ delayMs, maxBufferedBytes: 40_000 }, (value) => {
+    await service.listen({ delayMs, maxBufferedBytes: 100_000 }, (value) => {
       count += 1;
       lateMsMax = Math.max(lateMsMax, wallMs(service) - Number(value) - delayMs);
     });
 
     await using producer = service.operator.producer();
     for (let second = 0; second < 100; second += 1) {
-      const value = String(wallMs(service));
+      const value = String(wallMs(service)).padEnd(2_000);
       const timestamp = wallMs(service) + (second === 80 ? 3_600_000 : 0);
       await producer.send(keysOf(10).map(() => ({ topic: "t", value, timestamp })));
       await service.sleep(1_000);
