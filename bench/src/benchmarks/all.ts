@@ -2,6 +2,7 @@ import type { Benchmark } from "../benchmark.ts";
 import { batchesBenchmark, topicBatchesBenchmark } from "./batches.ts";
 import { consumerTestBenchmark } from "./consumer-test.ts";
 import { failoverBenchmark } from "./failover.ts";
+import { featuresBenchmark } from "./features.ts";
 import { growthBenchmark } from "./growth.ts";
 import { idleClusterBenchmark, idlePartitionsBenchmark } from "./idle-partitions.ts";
 import { inProcessBenchmark } from "./in-process.ts";
@@ -34,6 +35,7 @@ export const benchmarks: readonly Benchmark[] = [
   labBenchmark,
   kafkajsBenchmark,
   listenerBenchmark,
+  featuresBenchmark,
   parallelBenchmark,
   batchesBenchmark,
   topicBatchesBenchmark,

@@ -1,0 +1,2 @@
+/** The handler that runs on worker threads. */
+export default function handle(): void {}
