@@ -74,7 +74,9 @@ export class ModuleHandler {
       transfer.push(copy.buffer);
       return copy;
     };
-    const { raw } = record;
+    const isTyped = this.#options.topics.has(record.topic);
+    // Reading `raw` copies the bytes.
+    const raw = isTyped ? record.raw : (record as HandledRecord["raw"]);
 
     return {
       moduleUrl: this.#moduleUrl,
@@ -95,9 +97,7 @@ export class ModuleHandler {
         headers: record.headers.map(([name, value]) => [name, copyForTransfer(value)]),
         raw: { key: copyForTransfer(raw.key), value: copyForTransfer(raw.value) },
       },
-      decoded: this.#options.topics.has(record.topic)
-        ? { message, key: record.key, value: record.value }
-        : undefined,
+      decoded: isTyped ? { message, key: record.key, value: record.value } : undefined,
     };
   }
 }

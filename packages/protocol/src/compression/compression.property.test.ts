@@ -100,7 +100,7 @@ test("gzip and zstd: concatenated members decompress as one", () => {
 test("decompressJob returns the same result as decompress", () => {
   const bytes = compress("zstd", Buffer.from("off the loop"));
   const { signal } = new AbortController();
-  const result = decompressJob.run({ type: "zstd", bytes, budgetBytes: 100 }, signal);
+  const result = decompressJob.run({ type: "zstd", bytes, budgetBytes: 100 }, { signal });
   assert.deepEqual(result, decompress("zstd", bytes, 100));
   assert.match(decompressJob.moduleUrl, /decompress\.job\.ts$/);
 });
