@@ -9,6 +9,19 @@ import {
   type Plan,
 } from "./plan.ts";
 
+const HOLD_DELAY_MS_MIN = 100;
+
+/** A `Hold` with a delay, which uses no attempt. */
+export class DelayedHold extends Hold {
+  /** How long the record must wait. */
+  readonly waitMs: number;
+
+  constructor(delayMs: number) {
+    super("not due", { delayMs });
+    this.waitMs = Math.max(HOLD_DELAY_MS_MIN, delayMs);
+  }
+}
+
 /** What a record does to one handler call. Without a duration, the handler is synchronous. */
 export interface Effect {
   readonly durationMs?: number;
@@ -35,6 +48,16 @@ const behaviours: Record<string, Behaviour> = {
   }),
   "throws at once": firstCall({ error: new TemporaryError("at once") }),
   holds: firstCall({ durationMs: 0, error: new Hold("too early") }),
+};
+
+/** Behaviours of `hasHoldDelays`. Four holds are more than any limit of attempts. */
+const holdBehaviours: Record<string, Behaviour> = {
+  "holds for long": (callCount, size) =>
+    callCount === 1 ? { error: new DelayedHold(Math.floor(size * 3_000)) } : {},
+  "holds four times, fails and holds": (callCount, size) => {
+    if (callCount === 5) return { error: new TemporaryError("between holds") };
+    return callCount <= 6 ? { durationMs: 5, error: new DelayedHold(Math.floor(size * 300)) } : {};
+  },
 };
 
 /** Behaviours that require `handlerTimeoutMs`. */
@@ -65,6 +88,7 @@ export function behaviourOf(message: string, seed: number, plan: Plan): RecordBe
   const random = new SimulatedRandom(`${seed}, message ${message}`);
   const possible = Object.values({
     ...behaviours,
+    ...(plan.hasHoldDelays && holdBehaviours),
     ...(plan.handlerTimeoutMs !== undefined && timeoutBehaviours),
     ...(policyOf(plan).attempts < Infinity && { alwaysFails, rejects }),
     ...(hasDeadLetters(plan) && { rejects }),

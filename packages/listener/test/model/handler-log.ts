@@ -12,8 +12,10 @@ export interface Moment {
 export type Outcome =
   | "running"
   | "done"
-  /** The record itself failed: alone, through `batch.fail`, or with a `Hold`. */
+  /** The record itself failed: alone, through `batch.fail`, or with a `Hold` without a delay. */
   | "failed"
+  /** Like "failed", with a `Hold` that has a delay. */
+  | "held"
   /** Like "failed", with an error that must not be retried. */
   | "rejected"
   /** Like "rejected", in a listener that cannot forward the record. */
@@ -65,6 +67,8 @@ export interface HandledRecord extends WrittenRecord, PartitionState {
   /** The name of the record according to its own topic, partition and offset. */
   readonly origin: string;
   readonly attempt: number;
+  /** The earlier attempts that `attempt` counts and that were held. */
+  readonly holdCount: number;
   /** The number of calls with this message so far, across all processes. */
   readonly callCount: number;
   /** The message of `record.failure`. */
@@ -89,6 +93,8 @@ export class HandlerLog {
   readonly dead = new Set<string>();
   readonly #clock: Clock;
   readonly #callCounts = new Map<string, number>();
+  /** The latest call of each attempt of a record in a process. */
+  readonly #attempts = new Map<string, HandledRecord>();
   #order = 0;
 
   constructor(clock: Clock) {
@@ -111,17 +117,22 @@ export class HandlerLog {
       const record = { ...writtenRecordOf(each), ...each.retryPosition };
       const callCount = (this.#callCounts.get(record.message) ?? 0) + 1;
       this.#callCounts.set(record.message, callCount);
+
+      const chain = `${caller.name} ${nameOf(record)}`;
+      const last = this.#attempts.get(`${chain} ${each.attempt - 1}`);
       records.push(
         Object.assign(record, caller.stateOf(position), {
           call,
           callCount,
           origin: nameOf(writtenRecordOf(each)),
           attempt: each.attempt,
+          holdCount: last === undefined ? 0 : last.holdCount + Number(last.outcome === "held"),
           lastFailure: each.failure?.message,
           outcome: "running" as const,
           error: undefined,
         }),
       );
+      this.#attempts.set(`${chain} ${each.attempt}`, records.at(-1)!);
     }
 
     this.calls.push(call);

@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { keyHashOf } from "@naru/client/parts";
 import { sample, slow } from "@naru/harness/test-size";
 import { runModel, type InjectedBug } from "./listener-model.ts";
-import { planOf, type Plan } from "./plan.ts";
+import { NO_WAITS, planOf, type Plan } from "./plan.ts";
 import { COLLIDING_ROWS } from "./writer.ts";
 
 test("listeners keep their guarantees, seed 5", async () => {
@@ -16,6 +16,7 @@ test("listeners keep their guarantees, seed 5", async () => {
 });
 
 const plan: Plan = {
+  ...NO_WAITS,
   ordering: "partition",
   batch: false,
   hasOrderingKey: false,
@@ -188,6 +189,21 @@ const plants: Readonly<Record<string, Plant>> = {
     differs: { faults: "none", ordering: "none", policy: "three attempts", outage: "database" },
     planted: { options: { concurrency: 20 } },
     found: [/one retry too many/],
+  },
+  "the rate limit is exceeded": {
+    differs: { faults: "none", rateLimit: "low" },
+    planted: { options: { rateLimit: { calls: 20, perMs: 1_000 } } },
+    found: [/exceeds the rate limit/, /is part of a burst/],
+  },
+  "the rate limit is not reached": {
+    differs: { faults: "none", rateLimit: "high" },
+    planted: { options: { rateLimit: { calls: 5, perMs: 1_000 } } },
+    found: [/although a slot was free/],
+  },
+  "a delay ends early": {
+    differs: { faults: "none", delayMs: 700 },
+    planted: { options: { delayMs: 690 } },
+    found: [/before its delay had passed/],
   },
   "close exceeds its timeout": {
     planted: { options: { handlerTimeoutMs: 60_000 }, closesLateByMs: 10_000 },

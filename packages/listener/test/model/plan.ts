@@ -1,6 +1,6 @@
 // The options and faults that a run of the model combines. To add an option, list its values in
 // `dimensions`, its invalid pairs in `conflicts`, and pass it on in `listenerOptionsOf`.
-import type { BatchOptions, ListenerOptions } from "@naru/listener";
+import type { BatchOptions, ListenerOptions, RateLimit } from "@naru/listener";
 import { SimulatedRandom } from "@naru/runtime/simulated";
 
 export class TemporaryError extends Error {}
@@ -55,9 +55,12 @@ const memberships = {
   "consumer protocol": { groupProtocol: "consumer" },
 } as const;
 
+/** The input averages 13 records a second, so the second limit holds back only its bursts. */
+const rateLimits = { low: { calls: 8, perMs: 1_000 }, high: { calls: 5, perMs: 100 } };
+
 const keysOf = <Table extends object>(table: Table) => Object.keys(table) as (keyof Table)[];
 
-export const dimensions = {
+const mainDimensions = {
   ordering: ["partition", "key", "none"],
   batch: [false, true, "fills"],
   hasOrderingKey: [false, true],
@@ -99,6 +102,19 @@ export const dimensions = {
     "new topic",
   ],
 } as const;
+
+/** These have their own random stream, so that a pinned seed keeps its other values. */
+const waitDimensions = {
+  rateLimit: [undefined, ...keysOf(rateLimits)],
+  /** The longer delay outlasts many assignments. */
+  delayMs: [undefined, 700, 5_000],
+  /** Whether some records throw a `Hold` with a delay. */
+  hasHoldDelays: [false, true],
+} as const;
+
+export const NO_WAITS = { rateLimit: undefined, delayMs: undefined, hasHoldDelays: false } as const;
+
+export const dimensions = { ...mainDimensions, ...waitDimensions };
 
 export type Plan = {
   readonly [Name in keyof typeof dimensions]: (typeof dimensions)[Name][number];
@@ -153,6 +169,8 @@ export function listenerOptionsOf(
     concurrency,
     handlerTimeoutMs,
     maxBufferedBytes,
+    rateLimit: rateLimitOf(plan),
+    delayMs: plan.delayMs,
     isolateHotKeys: false,
     ...(plan.isolateHotKeys && {
       isolateHotKeys: ISOLATION_LIMITS[processIndex % ISOLATION_LIMITS.length],
@@ -172,6 +190,10 @@ export function listenerOptionsOf(
 
 export function policyOf({ policy }: Plan): Policy {
   return policies[policy];
+}
+
+export function rateLimitOf({ rateLimit }: Plan): RateLimit | undefined {
+  return rateLimit && rateLimits[rateLimit];
 }
 
 export function hasRetryTopics(plan: Plan): boolean {
@@ -210,17 +232,24 @@ export function includes(plan: Partial<Plan>, part: Partial<Plan>): boolean {
   return keysOf(part).every((name) => name in plan && plan[name] === part[name]);
 }
 
-/** Draws a plan with some fixed values. Every valid combination is equally likely. */
+/**
+ * Draws a plan with some fixed values. Half of the plans draw no waits, as most listeners have
+ * none. Apart from that, every valid combination is equally likely.
+ */
 export function planOf(seed: number, fixed: Partial<Plan> = {}): Plan {
   const random = new SimulatedRandom(`plan ${seed}`);
+  const waitRandom = new SimulatedRandom(`waits ${seed}`);
+  const waits = waitRandom.next() < 0.5 ? NO_WAITS : draw(waitDimensions, waitRandom);
   for (;;) {
-    const entries = Object.entries(dimensions).map(([name, values]) => [
-      name,
-      values[random.integer(values.length)],
-    ]);
-    const plan = { ...Object.fromEntries(entries), ...fixed } as Plan;
+    const plan = { ...draw(mainDimensions, random), ...waits, ...fixed } as Plan;
     if (!conflicts.some((each) => includes(plan, each))) return plan;
   }
+}
+
+function draw(table: Record<string, readonly unknown[]>, random: SimulatedRandom): Partial<Plan> {
+  return Object.fromEntries(
+    Object.entries(table).map(([name, values]) => [name, values[random.integer(values.length)]]),
+  );
 }
 
 /** Returns seeds whose plans contain every valid pair of values. The first ones add the most. */

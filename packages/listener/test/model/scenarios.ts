@@ -1,7 +1,7 @@
 // The runs of the model in CI. A scenario fixes the values that some rare branches need, and the
 // seed draws the others. It therefore keeps reaching those branches when the scheduling changes.
 import assert from "node:assert/strict";
-import { coveringSeeds, planOf, type Plan } from "./plan.ts";
+import { coveringSeeds, NO_WAITS, planOf, type Plan } from "./plan.ts";
 
 interface Scenario {
   readonly fixed: Partial<Plan>;
@@ -16,6 +16,7 @@ function varied(fixed: Partial<Plan>, count: number): Scenario {
 }
 
 const scattered: Partial<Plan> = {
+  ...NO_WAITS,
   hasScatteredBacklog: true,
   partitionCount: 1,
   ordering: "key",
@@ -37,6 +38,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   "full metadata in batches": { fixed: { ...scattered, batch: true }, seeds: firstSeeds(1) },
   "replaced ranges": {
     fixed: {
+      ...NO_WAITS,
       faults: "unclean election",
       hasDowntime: true,
       outage: "hot row",
@@ -54,6 +56,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   },
   "partial revocations": {
     fixed: {
+      ...NO_WAITS,
       batch: "fills",
       partitionCount: 6,
       membership: "cooperative-sticky",
@@ -65,6 +68,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   },
   "abandoned members": {
     fixed: {
+      ...NO_WAITS,
       batch: true,
       ordering: "key",
       partitionCount: 6,
@@ -78,6 +82,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   },
   "interrupted transactions": {
     fixed: {
+      ...NO_WAITS,
       transactional: true,
       partitionCount: 6,
       maxPollIntervalMs: 6_500,
@@ -89,6 +94,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   },
   "exhausted rereads": {
     fixed: {
+      ...NO_WAITS,
       hasRecurringRuns: true,
       ordering: "key",
       isolateHotKeys: "with collisions",
@@ -99,9 +105,10 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
     },
     seeds: [2, 11, 29],
   },
-  // The last seeds have an unclean election with a small metadata limit, a pause beside a due
-  // batch, and a process that is frozen during a revocation.
-  "any plan": { fixed: {}, seeds: [...coveringSeeds(), 1_109, 1_402, 1_551] },
+  // These seeds have an unclean election with a small metadata limit, a pause beside a due batch,
+  // and a process that is frozen during a revocation.
+  "rare races": { fixed: NO_WAITS, seeds: [1_109, 1_402, 1_551] },
+  "any plan": { fixed: {}, seeds: coveringSeeds() },
 };
 
 export interface Run {

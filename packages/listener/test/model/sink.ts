@@ -7,7 +7,7 @@ import {
   type TopicBatch,
 } from "@naru/listener";
 import type { Clock } from "@naru/runtime";
-import { behaviourOf, type Effect } from "./behaviours.ts";
+import { behaviourOf, DelayedHold, type Effect } from "./behaviours.ts";
 import {
   nameOf,
   rowOf,
@@ -202,6 +202,8 @@ export class Sink {
   }
 
   #resultOf(error: Error): RecordResult {
+    if (error instanceof DelayedHold) return { outcome: "held", error };
+
     const isRejected = error instanceof Reject || policyOf(this.#plan).isRetried?.(error) === false;
     if (!isRejected) return { outcome: "failed", error };
     return { outcome: stopsPartitions(this.#plan) ? "stopped" : "rejected", error };

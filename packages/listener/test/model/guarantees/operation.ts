@@ -36,6 +36,7 @@ export function unexpectedWarnings({ plan, warnings }: History): string[] {
   const expected = [
     EXPECTED_WARNINGS,
     REJECTIONS[plan.rejected],
+    plan.hasHoldDelays ? /HOLDS_PASS_ATTEMPTS/ : undefined,
     plan.transactional ? REBALANCE_ABORT : undefined,
     listenerOptionsOf(plan).maxBufferedBytes === undefined
       ? undefined
