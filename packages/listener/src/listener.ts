@@ -3,7 +3,7 @@ import { clusterBehind } from "@naru/client/parts";
 import { messageOf } from "@naru/runtime";
 import type { Call } from "./attempts/attempts.ts";
 import { createHandlerCall, type AnyHandler } from "./attempts/handler-call.ts";
-import { withHandlerTimeout } from "./attempts/handler-timeout.ts";
+import { withHandlerTimeout, type HandlerTimeoutOptions } from "./attempts/handler-timeout.ts";
 import { createBatchCall } from "./batches/batch-call.ts";
 import { blockageError, stoppedPartitionsOf } from "./blocked-work.ts";
 import { checkRetention } from "./check-retention.ts";
@@ -89,12 +89,11 @@ export class Listener {
     const container = this.#containerOptions();
     this.#module = typeof handler === "function" ? undefined : this.#loadModule(handler);
     const handle = this.#module?.handle ?? (handler as AnyHandler);
-    const call = this.#instrument(
-      this.#createCall(container.rateLimiter?.respacing(handle) ?? handle),
-      {
-        isOrdered: settings.ordering !== "none",
-      },
-    );
+    const { rateLimiter } = container;
+    const call = this.#instrument(this.#createCall(rateLimiter?.respacing(handle) ?? handle), {
+      isOrdered: settings.ordering !== "none",
+      rateLimiter,
+    });
 
     this.#retries =
       chainOptionsOf(settings) === undefined
@@ -282,11 +281,16 @@ export class Listener {
     this.#retries?.groupOf(topic) ?? this.settings.groupId;
 
   /** Wraps a handler call with the listener's timeout, tracing, async context and monitoring. */
-  #instrument(call: Call, { isOrdered }: { readonly isOrdered: boolean }): Call {
+  #instrument(call: Call, options: Pick<HandlerTimeoutOptions, "isOrdered" | "rateLimiter">): Call {
     const { observationEnabled, handlerTimeoutMs: timeoutMs } = this.settings;
     const { clock } = this.#kafka.runtime;
 
-    const limited = withHandlerTimeout(call, { clock, logger: this.#logger, timeoutMs, isOrdered });
+    const limited = withHandlerTimeout(call, {
+      clock,
+      logger: this.#logger,
+      timeoutMs,
+      ...options,
+    });
     const traced = withTracing(limited, { clock, observationEnabled, groupOf: this.#groupOf });
     return this.#monitor.trackCalls(this.#scope.wrap(traced));
   }

@@ -18,6 +18,8 @@ export class RateLimiter {
   readonly #marginMs: number;
   /** In the order of their next turn. */
   readonly #waiters = new Set<() => void>();
+  /** How long `respacing` has delayed a call, by its signal. */
+  readonly #respacedMs = new WeakMap<AbortSignal, number>();
   #nextMs = -Infinity;
   #nextRespacedMs = -Infinity;
   #timer: Timer | undefined;
@@ -70,8 +72,14 @@ export class RateLimiter {
       if (waitMs <= 0) return handler(message, input as never);
 
       this.#nextMs = Math.max(this.#nextMs, this.#nextRespacedMs);
+      this.#respacedMs.set(input.signal, waitMs);
       return this.#clock.after(waitMs, input.signal).then(() => handler(message, input as never));
     };
+  }
+
+  /** Returns how long `respacing` delays the running attempt. */
+  respacedMsOf({ signal }: WorkItem): number {
+    return this.#respacedMs.get(signal) ?? 0;
   }
 
   /** Returns how many calls can start within this time. */

@@ -2,16 +2,19 @@ import type { Clock } from "@naru/runtime";
 import type { Work } from "../delivery/running-batch.ts";
 import { handlerTimeoutError } from "../failure-text.ts";
 import type { ListenerLogger } from "../listener-logger.ts";
+import type { RateLimiter } from "../rate-limiter.ts";
 import type { Call } from "./attempts.ts";
 
 /** The time that a handler gets to react to its signal before a warning. */
 const GRACE_MS = 1_000;
 
-interface HandlerTimeoutOptions {
+export interface HandlerTimeoutOptions {
   readonly clock: Clock;
   readonly logger: ListenerLogger;
   readonly timeoutMs: number | undefined;
   readonly isOrdered: boolean;
+  /** Set if the call can wait for a rate limit, which does not count toward the timeout. */
+  readonly rateLimiter?: RateLimiter | undefined;
 }
 
 /**
@@ -20,7 +23,7 @@ interface HandlerTimeoutOptions {
  * handler could otherwise overwrite the result of a later record.
  */
 export function withHandlerTimeout(call: Call, options: HandlerTimeoutOptions): Call {
-  const { clock, timeoutMs, isOrdered } = options;
+  const { clock, timeoutMs, isOrdered, rateLimiter } = options;
   if (timeoutMs === undefined) return call;
 
   return async (work) => {
@@ -28,7 +31,7 @@ export function withHandlerTimeout(call: Call, options: HandlerTimeoutOptions): 
     const { promise, resolve, reject } = Promise.withResolvers();
     let timeout: Error | undefined;
 
-    let timer = clock.schedule(timeoutMs, () => {
+    const expire = (): void => {
       timeout = handlerTimeoutError(timeoutMs);
       transaction?.abort();
       work.abortAttempt(timeout);
@@ -36,6 +39,11 @@ export function withHandlerTimeout(call: Call, options: HandlerTimeoutOptions): 
 
       setTimedOutMs(work, clock.monotonicMs());
       timer = clock.schedule(GRACE_MS, () => warnIfRunning(work, options));
+    };
+    let timer = clock.schedule(timeoutMs, () => {
+      const respacedMs = rateLimiter?.respacedMsOf(work) ?? 0;
+      if (respacedMs > 0) timer = clock.schedule(respacedMs, expire);
+      else expire();
     });
 
     try {
