@@ -108,6 +108,11 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   // These seeds have an unclean election with a small metadata limit, a pause beside a due batch,
   // and a process that is frozen during a revocation.
   "rare races": { fixed: NO_WAITS, seeds: [1_109, 1_402, 1_551] },
+  // A call waits for the rate limit after its transaction has begun, and then times out.
+  "respaced calls": {
+    fixed: { rateLimit: "high", delayMs: 5_000, hasHoldDelays: true },
+    seeds: [113],
+  },
   "any plan": { fixed: {}, seeds: coveringSeeds() },
 };
 
