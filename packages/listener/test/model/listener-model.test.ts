@@ -196,7 +196,7 @@ const plants: Readonly<Record<string, Plant>> = {
     found: [/exceeds the rate limit/, /is part of a burst/],
   },
   "the rate limit is not reached": {
-    differs: { faults: "none", rateLimit: "high" },
+    differs: { faults: "none", rateLimit: "high", ordering: "none", concurrency: 8 },
     planted: { options: { rateLimit: { calls: 5, perMs: 1_000 } } },
     found: [/although a slot was free/],
   },
