@@ -125,15 +125,20 @@ async function deserialize(work: Work, topic: Topic): Promise<BatchContents> {
     }
   }
 
-  const delivered = raws.length < (members?.length ?? 0) ? new Set(raws) : undefined;
   return {
     raws,
-    members:
-      delivered === undefined ? members : members!.filter(({ record }) => delivered.has(record)),
+    members: members && membersWith(raws, members),
     records,
     messages: records.map(({ value }) => value),
     serdeFailures,
   };
+}
+
+function membersWith(raws: readonly RawRecord[], all: readonly Delivery[]): readonly Delivery[] {
+  if (raws.length === all.length) return all;
+
+  const delivered = new Set(raws);
+  return all.filter(({ record }) => delivered.has(record));
 }
 
 /** Gives each record of a key-ordered batch the error of its own previous attempt. */
