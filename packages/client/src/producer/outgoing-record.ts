@@ -177,7 +177,8 @@ function headersOf(
 
 function headersToWrite(headers: HeadersInit): HeaderToWrite[] {
   const pairs = Symbol.iterator in headers ? headers : Object.entries(headers);
-  return Array.from(pairs, ([key, value]) => {
+  // `Array.from` with a function is several times slower.
+  return [...pairs].map(([key, value]) => {
     if (value === null || isPayload(value)) return { key, value };
 
     const hint = Array.isArray(value)

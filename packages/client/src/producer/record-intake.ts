@@ -13,7 +13,7 @@ import {
   type PendingRecord,
   type SendContext,
 } from "./outgoing-record.ts";
-import type { OutgoingRecord } from "./producer-batch.ts";
+import type { OutgoingRecord, SendCall } from "./producer-batch.ts";
 import type { ProducerSettings } from "./producer-options.ts";
 import type { ProducerTopic } from "./producer-topic.ts";
 import type { ProducerTopics } from "./producer-topics.ts";
@@ -124,6 +124,11 @@ export class RecordIntake {
       waiting.length = 0;
       return this.waiting.drained();
     });
+  }
+
+  /** Sends a record and reports its outcome to `call`, which may happen before this returns. */
+  sendWithCall(record: ProducerRecord<string | Topic>, call: SendCall): void {
+    this.#appendOrWait(record, { call, index: 0, nowMs: this.#clock.nowMs() }, undefined);
   }
 
   #sendOne(
