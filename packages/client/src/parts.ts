@@ -27,6 +27,7 @@ export type { AssignedPartition } from "./consumer/assigned-partition.ts";
 export { consumerSettings } from "./consumer/consumer-settings.ts";
 export type { ConsumerSettings } from "./consumer/consumer-settings.ts";
 export type { FetchedChunk } from "./consumer/fetch/fetched-chunk.ts";
+export { RecordView } from "./consumer/fetch/record-view.ts";
 export type { Reread } from "./consumer/fetch/rereader.ts";
 export { fetchNodeOf } from "./consumer/fetch/fetch-plan.ts";
 export type { FetchOutcome, FetchWatch } from "./consumer/fetch/fetcher.ts";

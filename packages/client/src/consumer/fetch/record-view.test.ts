@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { batchOf } from "@naru/harness/wire/topic";
 import type { RecordCursor } from "@naru/protocol";
+import type { ConsumerRecord } from "../../records/consumer-record.ts";
 import { serdes } from "../../serdes/serdes.ts";
 import { topic } from "../../serdes/topic.ts";
 import { FetchedChunk, type ChunkOptions } from "./fetched-chunk.ts";
@@ -56,4 +57,18 @@ test("packed records equal the originals, wherever they start and end in their b
       assert.equal(JSON.stringify([...RecordView.pack(records)]), expected);
     }
   }
+});
+
+test("a borrowed value shares the memory of its batch, and a missing key stays null", () => {
+  const records = batchOf([{ timestamp: 0, key: null, value: Buffer.from("value") }]);
+  const data = { records, abortedTransactions: null };
+  const options = { fetchOffset: 0 } as ChunkOptions;
+  const record = new FetchedChunk({ topic: "t", partition: 0 }, data, options).next();
+
+  const value = RecordView.borrow(record as ConsumerRecord, "value")!;
+
+  assert.equal(value.toString(), "value");
+  assert.equal(RecordView.borrow(record as ConsumerRecord, "key"), null);
+  records.fill(0);
+  assert.deepEqual(value, Buffer.alloc(5));
 });
