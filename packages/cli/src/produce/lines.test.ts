@@ -21,3 +21,13 @@ test("input that only starts like a byte order mark is unchanged", async () => {
     assert.deepEqual(await linesOf(`${line}\nb`), [line, "b"]);
   }
 });
+
+test("a line that spans many chunks is copied once", async (t) => {
+  const line = "x".repeat(1_000);
+  const concat = t.mock.method(Buffer, "concat");
+
+  assert.deepEqual(await linesOf(`${line}\n${line}`), [line, line]);
+
+  const copiedBytes = concat.mock.calls.reduce((sum, { result }) => sum + result!.length, 0);
+  assert.ok(copiedBytes < 3 * line.length, `${copiedBytes} bytes`);
+});
