@@ -11,7 +11,7 @@ export function decodeText(bytes: Uint8Array, fileName: string): string {
     throw new Error(`${fileName} is not valid UTF-8. Save it as UTF-8.`, { cause });
   }
   rejectNul(text, fileName);
-  return text.replaceAll(/\r\n?/g, "\n");
+  return text.includes("\r") ? text.replaceAll(/\r\n?/g, "\n") : text;
 }
 
 /** Throws for text with NUL characters, which is what UTF-16 looks like when read as UTF-8. */

@@ -38,7 +38,7 @@ export const RECORD_FIELDS = [
 ];
 const HEADER_FIELDS = ["key", "value", "valueBase64"];
 const EXCERPT_CHARACTERS_MAX = 60;
-const UNPAIRED_SURROGATE = /\p{Surrogate}/u;
+const BASE64_FIELDS = { key: "keyBase64", value: "valueBase64" } as const;
 
 /** Returns the content of a line, or undefined if it is blank. Throws if it is invalid. */
 export function parseJsonLine(
@@ -101,7 +101,8 @@ function requiredValueOf(fields: Fields, path = ""): Uint8Array | null {
 
 /** Returns undefined if the part has neither a text nor a Base64 field. */
 function payloadOf(fields: Fields, part: RecordPart, path = ""): Uint8Array | null | undefined {
-  const [text, base64] = [fields[part], fields[`${part}Base64`]];
+  const text = fields[part];
+  const base64 = fields[BASE64_FIELDS[part]];
   const name = path + part;
   if (text !== undefined && base64 !== undefined)
     throw new Error(`Both ${name} and ${name}Base64 are set. Remove one of them.`);
@@ -120,7 +121,7 @@ function base64Bytes(text: unknown, name: string): Uint8Array {
 
 function stringOf(value: unknown, name: string, expected: string): string {
   if (typeof value !== "string") throw invalid(name, value, expected);
-  if (!UNPAIRED_SURROGATE.test(value)) return value;
+  if (value.isWellFormed()) return value;
   throw new Error(`${name} has an unpaired surrogate, which UTF-8 cannot encode.`);
 }
 

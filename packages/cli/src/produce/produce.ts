@@ -1,4 +1,5 @@
 import {
+  callbackSendOf,
   Producer,
   type KafkaOptions,
   type ProducerOptions,
@@ -56,7 +57,8 @@ export async function produce(
     const encode = await encoderFor(options, settings);
     const producer = new Producer(cluster, producerOptions(options, settings.producer));
     const isCopy = options.inputFormat === "json";
-    const sender = new RecordSender(producer, { progress, warnings, clock, stop, isCopy });
+    const send = callbackSendOf(producer);
+    const sender = new RecordSender(producer, { send, progress, warnings, clock, stop, isCopy });
     const json = isCopy ? new JsonInput(options, producer) : undefined;
     const recordOf = json?.recordOf.bind(json) ?? recordOfText;
 

@@ -14,12 +14,18 @@ export function recordOfLine(
     nullMarker?.equals(bytes) === true ? null : bytes;
   return (line) => {
     if (separator === undefined) return { topic, partition, value: valueOf(line), headers };
-    const at = Buffer.from(line.buffer, line.byteOffset, line.length).indexOf(separator);
+    const at = indexOf(line, separator);
     if (at < 0 && Buffer.from(line).toString().trim() === "") return undefined;
     if (at < 0) throw new Error(missingSeparatorText(line, options));
     const key = line.subarray(0, at);
     return { topic, partition, key, value: valueOf(line.subarray(at + separator.length)), headers };
   };
+}
+
+function indexOf(line: Uint8Array, separator: Buffer): number {
+  // Buffer's search calls into C++, which takes longer than scanning a key.
+  if (separator.length === 1) return Uint8Array.prototype.indexOf.call(line, separator[0]!);
+  return Buffer.from(line.buffer, line.byteOffset, line.length).indexOf(separator);
 }
 
 /** Parses the --header options. */

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Producer, ProducerRecord } from "@naru/client/tools";
+import type { CallbackSend, Producer } from "@naru/client/tools";
 import type { WarningOwner } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { CommandRig, type CommandResult } from "../command.fixture.ts";
@@ -9,6 +9,8 @@ import { Progress } from "../progress.ts";
 import { RecordSender } from "./record-sender.ts";
 
 const COPY = "produce t --input-format json";
+const PARTITION = { topic: "t", partition: 0 };
+const producer = { metrics: () => ({ "buffer-total-bytes": 1_000 }) } as unknown as Producer;
 const VALUES = Array.from({ length: 300 }, (_, index) => String(index + 1).padEnd(10_000));
 
 function reporters(io: Io): { warnings: WarningOwner } {
@@ -106,13 +108,12 @@ test("a signal does not turn a part of a text line into a record", async () => {
 test("a signal does not end the wait at the maximum number of records in flight", async () => {
   const { clock } = simulatedRuntime({ seed: 7 });
   const io = { err: () => {} } as unknown as Io;
-  const producer = {
-    metrics: () => ({ "buffer-total-bytes": 1_000 }),
-    send: () => clock.after(5_000).then(() => ({ partition: 0 })),
-  } as unknown as Producer;
+  const send: CallbackSend = (_, call) =>
+    void clock.schedule(5_000, () => call.delivered(0, PARTITION, 0, -1));
   const progress = new Progress(io, clock, "Wrote");
   const stop = AbortSignal.abort();
   const sender = new RecordSender(producer, {
+    send,
     progress,
     ...reporters(io),
     clock,
@@ -135,6 +136,16 @@ test("buffer.memory=0 fails instead of waiting forever", async () => {
 
   assert.equal(code, 1);
   assert.match(err, /expected at most 0 \(buffer\.memory\)/);
+});
+
+test("a transactional.id fails the first line, because the command has no transaction", async () => {
+  const rig = await CommandRig.start();
+  rig.files.set("config", "transactional.id=a");
+
+  const { code, err } = await rig.line("produce t --command-config config", "a\n");
+
+  assert.equal(code, 1);
+  assert.match(err, /has a transactionalId.*\nLine 1 is the first that failed/);
 });
 
 test("a copy that takes longer than the delivery timeout is complete and in order", async () => {
@@ -182,14 +193,12 @@ for (const [name, sent, returned, warningCount] of [
     const startMs = clock.nowMs() - 1_000;
     const warnings: string[] = [];
     const io = { err: (line: string) => void warnings.push(line) } as Io;
-    const producer = {
-      metrics: () => ({ "buffer-total-bytes": 1_000 }),
-      send: ({ topic }: ProducerRecord) =>
-        Promise.resolve({ topic, partition: 0, timestamp: startMs + returned }),
-    } as unknown as Producer;
+    const send: CallbackSend = (_, call) =>
+      void clock.schedule(1, () => call.delivered(0, PARTITION, 0, startMs + returned));
     const progress = new Progress(io, clock, "Wrote");
     const stop = new AbortController().signal;
     const sender = new RecordSender(producer, {
+      send,
       progress,
       ...reporters(io),
       clock,
