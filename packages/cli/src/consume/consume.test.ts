@@ -32,6 +32,18 @@ for (const [options, expected] of readings) {
   });
 }
 
+test("large and small values are printed exactly and in order", async () => {
+  const rig = await CommandRig.start();
+  const sizes = [65_537, 1, 0, 65_536, 200_000, 200_000, 2, 70_000];
+  const values = sizes.map((size, index) => String(index).repeat(size));
+  await rig.line("produce t", values.join("\n"));
+
+  for (const end of ["", ";"]) {
+    const { out } = await rig.line(`consume t --from-beginning --exit-at-end --format %v${end}`);
+    assert.ok(out === values.join(end) + end);
+  }
+});
+
 const failures = [
   ["consume nobody", /Topic 'nobody' does not exist\. Run 'naru topic list'/],
   ["consume t --partition 2", /--partition: found '2', expected 0 to 1/],
