@@ -17,6 +17,7 @@ export class DeadLetter {
   /** The record in the dead-letter topic. The key, value and headers are bytes. */
   readonly record: RawRecord;
   #headers: DeadLetterHeaders | undefined;
+  #origin: Origin | undefined;
 
   constructor(record: RawRecord) {
     this.record = record;
@@ -24,7 +25,7 @@ export class DeadLetter {
 
   /** The original location, or undefined if the headers are missing. */
   get origin(): Origin | undefined {
-    return this.#parsedHeaders().origin;
+    return (this.#origin ??= this.#parsedHeaders().origin);
   }
 
   /**
@@ -37,8 +38,9 @@ export class DeadLetter {
 
   /** Whether the dead letter has only the location of the original record, without its content. */
   get isPlaceAlone(): boolean {
-    const { key, value } = this.record;
-    return key === null && value === null && this.#parsedHeaders().family.isPlaceAlone === true;
+    // The family comes first, because reading the key and value copies them.
+    if (this.#parsedHeaders().family.isPlaceAlone !== true) return false;
+    return this.record.key === null && this.record.value === null;
   }
 
   /** The number of attempts, or undefined if the header is missing, as without retry topics. */

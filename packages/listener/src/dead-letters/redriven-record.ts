@@ -1,4 +1,5 @@
 import type { ProducerRecord } from "@naru/client";
+import { RecordView } from "@naru/client/parts";
 import { groupHeader, nextAttemptHeaders, type Header } from "../retry-topics/retry-headers.ts";
 import type { DeadLetter } from "./dead-letter.ts";
 import type { Route } from "./routes.ts";
@@ -25,8 +26,13 @@ const ORIGINAL_GROUP_HEADER = "kafka_dlt-original-consumer-group";
  * failure. For any other topic, it keeps only its original headers.
  */
 export function redrivenRecord(letter: DeadLetter, route: Route, nowMs: number): ProducerRecord {
-  const { key, value, headers } = letter.record;
-  const originalHeaders = headers.filter(([name]) => !FRAMEWORK_HEADER.test(name));
+  const { record } = letter;
+  const { headers } = record;
+  const originalHeaders: Header[] = [];
+  // V8 has no fast `filter` for these headers, which are a subclass of Array.
+  for (let index = 0; index < headers.length; index += 1)
+    if (!FRAMEWORK_HEADER.test(headers[index]![0])) originalHeaders.push(headers[index]!);
+
   const { topic } = route;
   const keepsPartition = route.isRetry || topic === letter.origin?.topic;
   const partition = letter.origin?.partition ?? -1;
@@ -35,8 +41,8 @@ export function redrivenRecord(letter: DeadLetter, route: Route, nowMs: number):
     // Source and retry topics keep the original partition. Other topics partition by key.
     partition:
       keepsPartition && partition >= 0 && partition < route.partitionCount ? partition : undefined,
-    key,
-    value,
+    key: RecordView.borrow(record, "key"),
+    value: RecordView.borrow(record, "value"),
     headers: route.isRetry
       ? [...originalHeaders, ...originHeadersOf(headers), ...firstFailureHeaders(route, nowMs)]
       : originalHeaders,

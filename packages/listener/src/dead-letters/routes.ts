@@ -1,6 +1,6 @@
 import type { Kafka } from "@naru/client";
 import { advise } from "@naru/runtime";
-import type { DeadLetter } from "./dead-letter.ts";
+import type { DeadLetter, Origin } from "./dead-letter.ts";
 import { DeadLettersError } from "./dead-letters-error.ts";
 import { retryTopicsOf, type NamedRetryTopic } from "./retry-topic-names.ts";
 
@@ -28,6 +28,8 @@ export class Routes {
   readonly #kafka: Kafka;
   readonly #to: string | undefined;
   readonly #routes = new Map<string, Promise<Route>>();
+  /** The route of the previous dead letter, which the next one usually shares. */
+  #last: { readonly origin: Origin | undefined; readonly route: Promise<Route> } | undefined;
   #topicsAndGroups: Promise<TopicsAndGroups> | undefined;
 
   constructor(kafka: Kafka, to: string | undefined) {
@@ -39,11 +41,17 @@ export class Routes {
    * Rejects with NO_RETRY_TOPIC if no destination can be inferred. Also rejects if it is missing.
    */
   of(letter: DeadLetter): Promise<Route> {
-    const { topic, groupId } = letter.origin ?? {};
-    const key = JSON.stringify([topic, groupId]);
+    const { origin } = letter;
+    const last = this.#last;
+    if (last && last.origin?.topic === origin?.topic && last.origin?.groupId === origin?.groupId)
+      return last.route;
+
+    const key = JSON.stringify([origin?.topic, origin?.groupId]);
     // The key comes from untrusted headers, so the cache must be bounded.
     if (!this.#routes.has(key) && this.#routes.size >= ROUTE_COUNT_MAX) this.#routes.clear();
-    return this.#routes.getOrInsertComputed(key, () => this.#find(letter));
+    const route = this.#routes.getOrInsertComputed(key, () => this.#find(letter));
+    this.#last = { origin, route };
+    return route;
   }
 
   async #find(letter: DeadLetter): Promise<Route> {

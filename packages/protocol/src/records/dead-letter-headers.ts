@@ -17,7 +17,7 @@ export class DeadLetterHeaders {
   constructor(headers: Headers) {
     this.#headers = headers;
     this.family =
-      headerFamilies.find(({ names }) => headers.some(([name]) => name === names.topic)) ??
+      headerFamilies.find(({ names }) => this.#indexOf(names.topic) >= 0) ??
       headerFamilies.find(({ names }) => headers.some(([name]) => names.errors.includes(name))) ??
       headerFamilies[0];
   }
@@ -56,7 +56,16 @@ export class DeadLetterHeaders {
   }
 
   #first(header: string | undefined): Buffer | undefined {
-    return this.#headers.find(([name]) => name === header)?.[1] ?? undefined;
+    const index = this.#indexOf(header);
+    return index < 0 ? undefined : (this.#headers[index]![1] ?? undefined);
+  }
+
+  /** V8 has no fast `findIndex` for a consumed record's headers, which are a subclass of Array. */
+  #indexOf(header: string | undefined): number {
+    const headers = this.#headers;
+    for (let index = 0; index < headers.length; index += 1)
+      if (headers[index]![0] === header) return index;
+    return -1;
   }
 
   #last(header: string | undefined): string | undefined {
