@@ -41,6 +41,39 @@ test("groupId selects a group's dead letters, and only a retry topic hides them 
     );
   }));
 
+test("consecutive dead letters of different topics or groups each take their own route", () =>
+  withSimulatedBroker(1, async (sim, kafka) => {
+    await using listeners = new KafkaListeners(kafka);
+    const retryableTopic = { attempts: 2, backoff: { delay: 100 } };
+    const origins = [
+      ["t", "mail"],
+      ["t", "audit"],
+      ["u", "audit"],
+    ] as const;
+    const processed: string[] = [];
+    for (const [topic, groupId] of origins) {
+      listeners.listen(topic, { groupId, retryableTopic }, (value) => {
+        processed.push(`${value} in ${topic} ${groupId}`);
+      });
+    }
+    await listeners.start();
+    await send(
+      kafka,
+      origins.map(([topic, groupId], index) => ({
+        topic: DLT,
+        partition: 0,
+        value: String(index),
+        headers: { "kafka_original-topic": topic, "kafka_dlt-original-consumer-group": groupId },
+      })),
+    );
+    await sim.clock.after(10_000);
+
+    await deadLetters(kafka, DLT).redrive();
+    await sim.clock.after(1_000);
+
+    assert.deepEqual(processed.toSorted(), ["0 in t mail", "1 in t audit", "2 in u audit"]);
+  }));
+
 test("groupId matches the dead letters of Spring and of share groups", () =>
   withSimulatedBroker(1, async (_sim, kafka) => {
     const springGroup = "kafka_dlt-original-consumer-group";
