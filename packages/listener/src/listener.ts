@@ -136,7 +136,7 @@ export class Listener {
       error: this.#status === "failed" ? this.#startError : failure?.message,
       isConnected:
         status === "running" &&
-        clusterBehind(this.#kafka).isReachable &&
+        clusterBehind(this.#kafka).health.outage === undefined &&
         !containers.some((each) => each.hasLostSession),
       assignedPartitions: workers.map(topicPartitionOf),
       pausedPartitions: workers

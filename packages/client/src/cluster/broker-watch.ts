@@ -49,8 +49,8 @@ export class BrokerWatch {
   start(): void {
     if (this.#timer !== undefined || this.#isClosed) return;
 
-    const { metadata, runtime } = this.#cluster;
-    if (metadata.brokers.size + metadata.unlistedBrokers.size > 1)
+    const { health, metadata, runtime } = this.#cluster;
+    if (metadata.brokers.size + health.unlistedBrokers.size > 1)
       this.#timer = scheduleExpiry(runtime.clock, TICK_MS, () => this.#tick());
   }
 
@@ -81,11 +81,9 @@ export class BrokerWatch {
   #isLost({ address, usedApis, silentMs, overdueMs }: AwaitedConnection): boolean {
     if (silentMs < SILENCE_MS) return false;
 
-    const { metadata, updates } = this.#cluster;
+    const { health, metadata, updates } = this.#cluster;
     const name = addressName(address);
-    const broker = [...metadata.unlistedBrokers.values()].find(
-      (each) => addressName(each) === name,
-    );
+    const broker = [...health.unlistedBrokers.values()].find((each) => addressName(each) === name);
     if (broker === undefined) return false;
     if (!updates.followsAny(metadata.soleReplicaTopics(broker.nodeId))) return true;
 

@@ -14,6 +14,7 @@ import { ErrorReporter } from "../error-reporter.ts";
 import { defaultRetryPolicy, withRetries, type RetryOptions, type RetryPolicy } from "../retry.ts";
 import { addressName } from "./address-name.ts";
 import { parseBootstrapServers } from "./bootstrap-servers.ts";
+import { BrokerHealth } from "./broker-health.ts";
 import { BrokerWatch } from "./broker-watch.ts";
 import {
   clusterViewOf,
@@ -95,7 +96,8 @@ export class Cluster {
   readonly logger: Logger;
   readonly retry: RetryPolicy;
   readonly requestTimeoutMs: number;
-  readonly metadata: Metadata = new Metadata((broker) => this.#connections.isConnected(broker));
+  readonly health: BrokerHealth;
+  readonly metadata: Metadata;
   readonly updates: MetadataUpdates;
   readonly crossCheck: CrossCheck;
   readonly coordinators: Coordinators = new Coordinators(this);
@@ -108,19 +110,12 @@ export class Cluster {
   readonly hasCredentials: boolean;
   /** Shared by all admin calls, so that they log an outage once. */
   readonly adminOutages: ErrorReporter;
-  /** False after a request has failed on every known address, until any broker responds. */
-  isReachable = true;
-  #lastOutage: Error | undefined;
   #bootstrap: readonly BrokerAddress[];
   readonly #rebootstrap: ClusterOptions["rebootstrap"];
   readonly #usesControllers: boolean;
   readonly #connections: Connections;
   /** Undefined if the cross-check is turned off. */
   readonly #watch: BrokerWatch | undefined;
-  /** Brokers whose last request timed out, as `host:port`. */
-  readonly #timedOutAddresses = new Set<string>();
-  /** Addresses that were slow to connect and have not responded since, as `host:port`. */
-  readonly #slowAddresses = new Set<string>();
   /**
    * Calls in progress on the shared lane. One may have chosen a connection that still appears idle.
    */
@@ -141,7 +136,10 @@ export class Cluster {
     this.#rebootstrap = options.rebootstrap;
     this.#usesControllers = options.endpoints === "controllers";
 
-    this.#connections = new Connections({ ...defaults, ...options });
+    const settings = { ...defaults, ...options };
+    this.health = new BrokerHealth(settings, (address) => this.#connections.to(address));
+    this.#connections = new Connections(settings, this.health);
+    this.metadata = new Metadata(this.health);
     this.updates = new MetadataUpdates({
       metadata: this.metadata,
       clock: runtime.clock,
@@ -161,11 +159,6 @@ export class Cluster {
   /** The bootstrap servers as a comma-separated list of `host:port`. */
   get bootstrapServers(): string {
     return this.#bootstrap.map(addressName).join(", ");
-  }
-
-  /** The error of the request that failed on every known address, until any broker responds. */
-  get outage(): Error | undefined {
-    return this.isReachable ? undefined : this.#lastOutage;
   }
 
   /** The addresses with a pending attempt and no open connection, as `host:port`. */
@@ -213,11 +206,10 @@ export class Cluster {
     // A sole broker is not cached, because its advertised address may be unreachable.
     if (view !== undefined && view.brokers.size > 1) {
       this.metadata.merge(view);
-      await this.crossCheck.confirmLeaders([]);
+      const respondingIds = await this.crossCheck.confirmLeaders([]);
       // Behind a tunnel, an advertised address can be unreachable, or belong to another cluster.
-      const { respondingIds } = this.crossCheck;
       for (const broker of this.metadata.brokers.values())
-        if (!respondingIds.includes(broker.nodeId)) this.#slowAddresses.add(addressName(broker));
+        if (!respondingIds.includes(broker.nodeId)) this.health.setSlow(broker, { isSlow: true });
     }
     this.#needsFirstCheck = false;
   }
@@ -229,29 +221,25 @@ export class Cluster {
     const failures: Error[] = [];
     for (let addresses = this.#addresses(); addresses.length > 0;) {
       const result = await this.#connectToAny(addresses);
-      const name = addressName(result.address);
-      addresses = this.#sortByHealth(addresses.filter((address) => address !== result.address));
+      addresses = this.health.sort(addresses.filter((address) => address !== result.address));
       try {
         if ("error" in result) throw result.error;
         const response = await result.connection.request(call, request);
-        this.#timedOutAddresses.delete(name);
-        this.#slowAddresses.delete(name);
-        this.isReachable = true;
+        this.health.onResponse(result.address);
         return response;
       } catch (error) {
-        if (isErrorNamed(error, "TimeoutError")) this.#timedOutAddresses.add(name);
+        if (isErrorNamed(error, "TimeoutError")) this.health.onTimeout(result.address);
         else if (!isConnectionError(error)) throw error;
         failures.push(toError(error));
       }
     }
 
-    this.isReachable = false;
+    const outage = this.#outageError(failures);
+    this.health.onOutage(outage);
     if (this.#rebootstrap !== undefined) {
       this.#bootstrap = parseBootstrapServers(await this.#rebootstrap());
     }
-
-    this.#lastOutage = this.#outageError(failures);
-    throw this.#lastOutage;
+    throw outage;
   }
 
   #outageError(failures: readonly Error[]): Error {
@@ -282,7 +270,7 @@ export class Cluster {
     const send = async (): Promise<Response> => {
       const connection = await this.connection(nodeId, options.lane);
       const response = await connection.request(call, request, options);
-      this.isReachable = true;
+      this.health.onResponse();
       return response;
     };
     return options.lane === undefined ? this.#onSharedLane(send) : send();
@@ -423,7 +411,7 @@ export class Cluster {
     return raceConnections(addresses, {
       clock: this.runtime.clock,
       connect: (address) => this.#connections.getOrOpen(address),
-      onSlow: (address) => void this.#slowAddresses.add(addressName(address)),
+      onSlow: (address) => this.health.setSlow(address, { isSlow: true }),
     });
   }
 
@@ -432,30 +420,9 @@ export class Cluster {
     const { brokers, controllerId } = this.metadata;
     // Only the active controller can handle most requests, so it comes first.
     const active = this.#usesControllers ? brokers.get(controllerId) : undefined;
-    if (active !== undefined) this.#slowAddresses.delete(addressName(active));
+    if (active !== undefined) this.health.setSlow(active, { isSlow: false });
     const known = [...(active ? [active] : []), ...brokers.values(), ...this.#bootstrap];
-    return this.#sortByHealth([
-      ...new Map(known.map((each) => [addressName(each), each])).values(),
-    ]);
-  }
-
-  /** Sorts addresses: healthy, slow, just failed, and last those that the cluster omits. */
-  #sortByHealth(addresses: readonly BrokerAddress[]): BrokerAddress[] {
-    // A broker that loses power does not close its connections. Sharing timeouts across lanes saves
-    // each lane from waiting for its own.
-    const timedOut = new Set([
-      ...this.#timedOutAddresses,
-      ...this.#connections.timedOutAddresses(),
-    ]);
-    const hasFailed = (address: BrokerAddress): boolean =>
-      timedOut.has(addressName(address)) || this.#connections.isBackingOff(address);
-    const unlisted = new Set(Array.from(this.metadata.unlistedBrokers.values(), addressName));
-
-    const rankOf = (address: BrokerAddress): number => {
-      if (unlisted.has(addressName(address))) return 3;
-      return hasFailed(address) ? 2 : Number(this.#slowAddresses.has(addressName(address)));
-    };
-    return addresses.toSorted((a, b) => rankOf(a) - rankOf(b));
+    return this.health.sort([...new Map(known.map((each) => [addressName(each), each])).values()]);
   }
 
   async #connectToUnknown(nodeId: number, lane?: string): Promise<BrokerConnection> {

@@ -4,14 +4,12 @@ import {
   type BrokerConnection,
   type ConnectionOptions,
 } from "@naru/connection";
-import { exponentialBackoffMs, isErrorNamed, type Timer } from "@naru/runtime";
-import { ClosedError, isConnectionError, type TimeoutError } from "@naru/protocol";
+import type { Timer } from "@naru/runtime";
+import { ClosedError, type TimeoutError } from "@naru/protocol";
 import { addressName } from "./address-name.ts";
+import type { BrokerHealth } from "./broker-health.ts";
 
 export interface ConnectionsOptions extends ConnectionOptions {
-  /** `reconnect.backoff.ms` and `reconnect.backoff.max.ms`: the delay after a failed attempt. */
-  readonly reconnectBackoffMs: number;
-  readonly reconnectBackoffMaxMs: number;
   /** `connections.max.idle.ms`. -1 keeps idle connections open. */
   readonly connectionsMaxIdleMs: number;
 }
@@ -42,11 +40,6 @@ export type AwaitedConnection = Pick<
   "address" | "usedApis" | "silentMs" | "overdueMs" | "abandon"
 >;
 
-interface Failures {
-  count: number;
-  notBeforeMs: number;
-}
-
 /**
  * The connection pool, keyed by broker address and lane. A broker processes each connection in
  * order, so a caller with blocking requests (Fetch, JoinGroup) uses a dedicated lane.
@@ -54,51 +47,30 @@ interface Failures {
 export class Connections {
   readonly #options: ConnectionsOptions;
   readonly #slots = new Map<string, Slot>();
-  readonly #failures = new Map<string, Failures>();
-  /** For each `host:port`, how many of its IP addresses have failed to complete the setup. */
-  readonly #addressRotations = new Map<string, number>();
-  /** Connections that were idle when another one to the same address timed out. */
-  readonly #suspect = new WeakSet<BrokerConnection>();
+  readonly #health: BrokerHealth;
   #sweepTimer: Timer | undefined;
   #isClosed = false;
 
-  constructor(options: ConnectionsOptions) {
-    this.#options = { ...options, onRequestTimeout: (address) => this.#markIdleAsSuspect(address) };
+  constructor(options: ConnectionsOptions, health: BrokerHealth) {
+    this.#options = {
+      ...options,
+      onRequestTimeout: (address) => health.onConnectionTimeout(address),
+    };
+    this.#health = health;
   }
 
-  /** Returns whether this address is in its reconnect backoff after a failed attempt. */
-  isBackingOff(address: BrokerAddress): boolean {
-    const failures = this.#failures.get(addressName(address));
-    return (failures?.notBeforeMs ?? 0) > this.#options.runtime.clock.monotonicMs();
-  }
-
-  /** Returns the addresses whose latest connection in any lane has timed out, as `host:port`. */
-  timedOutAddresses(): string[] {
-    const slots = [...this.#slots.values()].filter(({ connection }) => connection?.hasTimedOut);
-    return slots.map(({ address }) => addressName(address));
+  /** Returns the latest connection of each lane to an address, whether it is open or closed. */
+  to({ host, port }: BrokerAddress): BrokerConnection[] {
+    const found: BrokerConnection[] = [];
+    for (const { address, connection } of this.#slots.values())
+      if (connection && address.host === host && address.port === port) found.push(connection);
+    return found;
   }
 
   /** Returns the addresses with an open connection, as `host:port`. */
   openAddresses(): Set<string> {
     const slots = [...this.#slots.values()].filter(({ connection }) => connection?.isOpen);
     return new Set(slots.map(({ address }) => addressName(address)));
-  }
-
-  /**
-   * Returns whether an address has an open connection, and none that has timed out. Abandoning a
-   * request is no timeout here, because an isolated broker holds some requests but still runs. It
-   * makes the idle connections suspect, and a suspect one counts only if it was used recently.
-   */
-  isConnected(address: BrokerAddress): boolean {
-    const name = addressName(address);
-    const isUsable = ({ connection }: Slot): boolean =>
-      connection?.isOpen === true &&
-      (!this.#suspect.has(connection) || connection.idleMs < this.#options.requestTimeoutMs);
-    const hasTimedOut = ({ connection }: Slot): boolean =>
-      connection?.hasTimedOut === true && !connection.isAbandoned;
-
-    const slots = [...this.#slots.values()].filter((slot) => addressName(slot.address) === name);
-    return slots.some(isUsable) && !slots.some(hasTimedOut);
   }
 
   /** Returns the addresses with an awaited attempt and no open connection, as `host:port`. */
@@ -205,26 +177,21 @@ export class Connections {
   }
 
   async #open(slot: Slot): Promise<BrokerConnection> {
-    const name = addressName(slot.address);
-    const addressRotation = this.#addressRotations.get(name) ?? 0;
+    const { backoffMs, rotation: addressRotation } = this.#health.nextAttempt(slot.address);
     const { runtime } = this.#options;
     const { signal } = slot.connectAbort;
-    const backoffMs = (this.#failures.get(name)?.notBeforeMs ?? 0) - runtime.clock.monotonicMs();
 
     try {
       if (backoffMs > 0) await runtime.clock.after(backoffMs, signal);
       const options = { ...this.#options, addressRotation };
       const connection = await openConnection(slot.address, options, signal);
-      this.#failures.delete(name);
+      this.#health.onConnected(slot.address);
       slot.connection = connection;
       if (signal.aborted) connection.close();
       return connection;
     } catch (error) {
       signal.throwIfAborted();
-      this.#onFailed(name);
-      // Without `autoSelectFamily`, Node tries one address, and a rotated one may be unreachable.
-      if (isUnresponsive(error) || addressRotation > 0)
-        this.#addressRotations.set(name, addressRotation + 1);
+      this.#health.onConnectFailed(slot.address, error, addressRotation);
       throw error;
     } finally {
       slot.opening = undefined;
@@ -232,35 +199,13 @@ export class Connections {
     }
   }
 
-  /**
-   * A NAT or load balancer that drops one connection silently has usually dropped the others too.
-   * Reconnecting is cheaper than waiting for a request timeout on each of them. They are replaced
-   * when they are next requested, because closing a share session's connection releases its locks.
-   */
-  #markIdleAsSuspect({ host, port }: BrokerAddress): void {
-    for (const { address, connection } of this.#slots.values()) {
-      const isSameAddress = address.host === host && address.port === port;
-      if (isSameAddress && connection?.isIdle) this.#suspect.add(connection);
-    }
-  }
-
   /** Returns whether an idle connection is suspect, or should have been closed by the sweep. */
   #isStale(connection: BrokerConnection): boolean {
     if (!connection.isIdle) return false;
-    if (this.#suspect.has(connection)) return true;
+    if (this.#health.isSuspect(connection)) return true;
 
     const { connectionsMaxIdleMs: limitMs } = this.#options;
     return limitMs >= 0 && connection.idleMs > limitMs + SWEEP_DELAY_MAX_MS;
-  }
-
-  #onFailed(name: string): void {
-    const { runtime, reconnectBackoffMs, reconnectBackoffMaxMs } = this.#options;
-    const count = (this.#failures.get(name)?.count ?? 0) + 1;
-    const backoff = { initialMs: reconnectBackoffMs, maxMs: reconnectBackoffMaxMs };
-    const ceilingMs = exponentialBackoffMs(count - 1, backoff);
-    // Jitter of 20% keeps clients that lost the same broker from reconnecting at the same time.
-    const backoffMs = ceilingMs * (0.8 + 0.4 * runtime.random.next());
-    this.#failures.set(name, { count, notBeforeMs: runtime.clock.monotonicMs() + backoffMs });
   }
 
   #remove(key: string, slot: Slot, reason?: Error): void {
@@ -297,15 +242,4 @@ function keyOf({ host, port }: BrokerAddress, lane: string): string {
 
 function closedClientError(): ClosedError {
   return new ClosedError("the client is closed and cannot send requests.");
-}
-
-/** The failures after which Node has, by default, already tried every IP address of a name. */
-const UNREACHABLE_CODES = new Set(["ECONNREFUSED", "EHOSTUNREACH", "ENETUNREACH", "ENOTFOUND"]);
-
-/** Returns whether the peer may have accepted the connection, and then not completed its setup. */
-function isUnresponsive(error: unknown): boolean {
-  if (!isConnectionError(error)) return isErrorNamed(error, "TimeoutError");
-
-  const { code = "" } = (error.cause ?? {}) as { readonly code?: string };
-  return !UNREACHABLE_CODES.has(code);
 }

@@ -8,6 +8,7 @@ import {
   type ErrorName,
 } from "@naru/protocol";
 import { isRetriable } from "../retry.ts";
+import type { BrokerHealth } from "./broker-health.ts";
 import { findCoordinatorCall } from "./find-coordinator-call.ts";
 import type { Metadata } from "./metadata.ts";
 
@@ -29,10 +30,8 @@ export interface CoordinatorKey {
 
 /** The part of `Cluster` that coordinator lookups use. */
 interface CoordinatorCluster {
-  readonly metadata: Pick<
-    Metadata,
-    "brokers" | "unlistedBrokers" | "usableBroker" | "learnBrokers"
-  >;
+  readonly health: BrokerHealth;
+  readonly metadata: Pick<Metadata, "brokers" | "usableBroker" | "learnBrokers">;
   requestAny<RequestDraft, Response>(
     call: ApiCall<RequestDraft, Response>,
     request: RequestDraft,
@@ -78,11 +77,11 @@ export class Coordinators {
     const name = nameOf(key);
     const cached = this.#cache.get(name);
     // A fenced broker may not know that it has been replaced.
-    if (cached !== undefined && !this.#cluster.metadata.unlistedBrokers.has(cached.nodeId))
+    if (cached !== undefined && !this.#cluster.health.unlistedBrokers.has(cached.nodeId))
       return cached.found;
 
     const last = this.#fenced.get(name) ?? cached;
-    const isFenced = last !== undefined && this.#cluster.metadata.unlistedBrokers.has(last.nodeId);
+    const isFenced = last !== undefined && this.#cluster.health.unlistedBrokers.has(last.nodeId);
     if (isFenced) this.#fenced.set(name, last);
     else this.#fenced.delete(name);
 

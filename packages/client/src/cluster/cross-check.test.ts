@@ -96,7 +96,7 @@ class Fixture {
     }
   }
 
-  async #measureMs(check: Promise<void>): Promise<number> {
+  async #measureMs(check: Promise<unknown>): Promise<number> {
     const startMs = this.brokers.nowMs;
     await this.brokers.run(check);
     return Math.round(this.brokers.nowMs - startMs);

@@ -54,8 +54,6 @@ interface RoundResult {
 }
 
 export class CrossCheck {
-  /** The brokers that responded to the last round, and belong to this cluster. */
-  respondingIds: readonly number[] = [];
   readonly #cluster: CheckedCluster;
   readonly #sample: BrokerSample;
   readonly #isEnabled: boolean;
@@ -90,17 +88,21 @@ export class CrossCheck {
 
   /**
    * Confirms the leaders of these topics before a lookup. Takes at most half of the lookup's
-   * timeout, and never rejects.
+   * timeout, and never rejects. Returns the ids of this cluster's brokers that responded.
    */
-  async confirmLeaders(topics: Iterable<string>, { timeoutMs }: Lookup = {}): Promise<void> {
-    if (!this.isPossible) return;
+  async confirmLeaders(topics: Iterable<string>, { timeoutMs }: Lookup = {}): Promise<number[]> {
+    if (!this.isPossible) return [];
 
+    let responded: readonly SampledView[] = [];
     const done = this.#joinRound(topics).done.then(({ views }) => {
+      responded = views;
       if (views.length > 0 && !this.#isConfirmed(views))
         this.#logUnconfirmed("info", views, "Offset lookups continue");
     });
     const { runtime, retry } = this.#cluster;
     await waitAtMost(runtime.clock, (timeoutMs ?? retry.timeoutMs) / 2, done);
+
+    return responded.filter(this.#isOfThisCluster).map(({ nodeId }) => nodeId);
   }
 
   /**
@@ -163,12 +165,14 @@ export class CrossCheck {
     return views.length >= RESPONSES_NEEDED || !this.isPossible;
   }
 
+  readonly #isOfThisCluster = ({ view }: SampledView): boolean =>
+    view.clusterId === this.#cluster.metadata.clusterId;
+
   #apply(sampled: readonly SampledView[]): void {
     if (this.#isClosed) return;
 
     const { metadata } = this.#cluster;
-    const views = sampled.filter(({ view }) => view.clusterId === metadata.clusterId);
-    this.respondingIds = views.map(({ nodeId }) => nodeId);
+    const views = sampled.filter(this.#isOfThisCluster);
     if (sampled.length >= RESPONSES_NEEDED) this.#loggedLevels.clear();
 
     // A healthy broker can lag too, so the broker list changes only if the current ones agree.

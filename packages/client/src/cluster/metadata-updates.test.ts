@@ -3,13 +3,13 @@ import { test } from "node:test";
 import { silentLogger } from "@naru/runtime";
 import { SimulatedClock } from "@naru/runtime/simulated";
 import { MetadataUpdates } from "./metadata-updates.ts";
-import { Metadata } from "./metadata.ts";
+import { emptyMetadata } from "./metadata.fixture.ts";
 
 test("close leaves no timer running after a metadataChanged callback has requested an update", async () => {
   const clock = new SimulatedClock();
   let requestCount = 0;
   const updates = new MetadataUpdates({
-    metadata: new Metadata(),
+    metadata: emptyMetadata(),
     clock,
     logger: silentLogger,
     metadataMaxAgeMs: 300_000,
@@ -41,7 +41,7 @@ for (const [code, expected] of [
     const clock = new SimulatedClock();
     let requestCount = 0;
     const updates = new MetadataUpdates({
-      metadata: new Metadata(),
+      metadata: emptyMetadata(),
       clock,
       logger: silentLogger,
       metadataMaxAgeMs: 300_000,

@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { ZERO_UUID, type ErrorName } from "@naru/protocol";
 import type { ClusterView, TopicView } from "./cluster-view.ts";
-import { Metadata } from "./metadata.ts";
+import { emptyMetadata } from "./metadata.fixture.ts";
+import type { Metadata } from "./metadata.ts";
 
 interface TopicSpec {
   readonly name?: string;
@@ -36,7 +37,7 @@ function response(...topics: readonly TopicSpec[]): ClusterView {
 }
 
 function metadata(...topics: readonly TopicSpec[]): Metadata {
-  const known = new Metadata();
+  const known = emptyMetadata();
   known.merge(response(...topics));
   return known;
 }
@@ -69,7 +70,7 @@ describe("merged metadata", () => {
 
   test("ignores a response without brokers", () => {
     const brokers = new Map([[1, { nodeId: 1, host: "a", port: 9092, rack: null }]]);
-    const known = new Metadata();
+    const known = emptyMetadata();
     known.merge({ ...response({ leaders: [[1, 3]] }), brokers });
 
     known.merge(response({ error: "UNKNOWN_TOPIC_OR_PARTITION" }));

@@ -1,6 +1,12 @@
 import { ZERO_UUID, type ErrorName, type ErrorPlace } from "@naru/protocol";
-import { addressName } from "./address-name.ts";
+import type { BrokerHealth } from "./broker-health.ts";
 import type { BrokerView, ClusterView, PartitionView, TopicView } from "./cluster-view.ts";
+
+/** The part of `BrokerHealth` that the cache uses. */
+type MetadataHealth = Pick<
+  BrokerHealth,
+  "unlistedBrokers" | "isUnlistedButConnected" | "onBrokerList" | "onClusterChange"
+>;
 
 /**
  * The cached cluster metadata, shared by a client's producers, consumers and admin calls.
@@ -25,15 +31,12 @@ export class Metadata {
   readonly #names = new Map<string, string>();
   /** For each cached partition, the number of consecutive responses with a lower leader epoch. */
   readonly #lowerEpochCounts = new WeakMap<PartitionView, number>();
-  readonly #unlistedBrokers = new Map<number, BrokerView>();
+  readonly #health: MetadataHealth;
   #version = 0;
-  readonly #isConnected: (broker: BrokerView) => boolean;
-  /** The unlisted brokers that were connected when the current merge began. */
-  #fencedConnected: readonly number[] = [];
   #isLoaded = false;
 
-  constructor(isConnected: (broker: BrokerView) => boolean = () => false) {
-    this.#isConnected = isConnected;
+  constructor(health: MetadataHealth) {
+    this.#health = health;
   }
 
   /** Whether a Metadata response has arrived. Until then, only coordinators can be known. */
@@ -60,16 +63,11 @@ export class Metadata {
     return this.#view.brokers;
   }
 
-  /** The brokers that were listed before and are not now, because they stopped or were fenced. */
-  get unlistedBrokers(): ReadonlyMap<number, BrokerView> {
-    return this.#unlistedBrokers;
-  }
-
   /** Returns a listed broker, or an unlisted one that has the only replica of a partition. */
   usableBroker(nodeId: number): BrokerView | undefined {
     const listed = this.brokers.get(nodeId);
     if (listed !== undefined || this.soleReplicaTopics(nodeId).length === 0) return listed;
-    return this.#unlistedBrokers.get(nodeId);
+    return this.#health.unlistedBrokers.get(nodeId);
   }
 
   /** Returns the topics with a partition whose only replica is on this broker. */
@@ -113,7 +111,8 @@ export class Metadata {
   /** Returns whether a partition still has the leader and the leader epoch of an earlier view. */
   isLeaderCurrent(topic: string, earlier: PartitionView | undefined): boolean {
     if (earlier === undefined) return false;
-    if (this.#unlistedBrokers.has(earlier.leaderId) && earlier.replicas.length > 1) return false;
+    if (this.#health.unlistedBrokers.has(earlier.leaderId) && earlier.replicas.length > 1)
+      return false;
 
     const current = this.partition(topic, earlier.index);
     return current?.leaderId === earlier.leaderId && current.leaderEpoch === earlier.leaderEpoch;
@@ -144,8 +143,6 @@ export class Metadata {
     this.#isLoaded = true;
     if (isOtherCluster) this.#clear();
 
-    const fenced = [...this.#unlistedBrokers.values()];
-    this.#fencedConnected = fenced.filter(this.#isConnected).map(({ nodeId }) => nodeId);
     for (const topic of view.topics.values()) {
       if (topic.error === "NONE") this.#mergeTopic(topic);
       else this.#recordError(topic);
@@ -223,17 +220,7 @@ export class Metadata {
   }
 
   #setView(view: Omit<ClusterView, "topics">): void {
-    const unlisted = this.#unlistedBrokers;
-    for (const [nodeId, broker] of this.brokers)
-      if (!view.brokers.has(nodeId)) unlisted.set(nodeId, broker);
-
-    // Another broker may have taken over the address.
-    const listed = new Set(Array.from(view.brokers.values(), addressName));
-    for (const [nodeId, broker] of unlisted) {
-      const isListed = view.brokers.has(nodeId) || listed.has(addressName(broker));
-      if (isListed || unlisted.size > UNLISTED_BROKERS_MAX) unlisted.delete(nodeId);
-    }
-
+    this.#health.onBrokerList({ before: this.brokers, after: view.brokers });
     this.#view = view;
     this.#version += 1;
   }
@@ -260,7 +247,7 @@ export class Metadata {
   }
 
   #mergePartition(topic: TopicView, cached: PartitionView, received: PartitionView): PartitionView {
-    const isKept = received.leaderId < 0 && this.#fencedConnected.includes(cached.leaderId);
+    const isKept = received.leaderId < 0 && this.#health.isUnlistedButConnected(cached.leaderId);
     if (isKept && received.replicas.length === 1 && cached.replicas.length === 1) return cached;
 
     if (received.leaderEpoch < 0 || received.leaderEpoch >= cached.leaderEpoch) return received;
@@ -284,12 +271,9 @@ export class Metadata {
     this.#topics.clear();
     this.#errors.clear();
     this.#names.clear();
-    this.#unlistedBrokers.clear();
+    this.#health.onClusterChange();
   }
 }
-
-/** Bounds the memory of a client whose cluster keeps replacing its node ids. */
-const UNLISTED_BROKERS_MAX = 100;
 
 /** The number of consecutive responses after which a lower leader epoch applies. */
 const LOWER_EPOCH_RESPONSES = 5;

@@ -1,7 +1,7 @@
 import type { Clock, Random } from "@naru/runtime";
 import { ProtocolError } from "@naru/protocol";
+import type { BrokerHealth } from "../cluster/broker-health.ts";
 import type { TopicView } from "../cluster/cluster-view.ts";
-import type { Metadata } from "../cluster/metadata.ts";
 import type { LeaderAvailability } from "./leader-availability.ts";
 import type { Partitioner, PartitionerTopic } from "./partitioners/partitioner.ts";
 import type { OutgoingRecord, PartitionQueue } from "./producer-batch.ts";
@@ -13,7 +13,7 @@ export interface ProducerTopicOptions {
   readonly accumulator: RecordAccumulator;
   readonly settings: ProducerSettings;
   readonly leaders: LeaderAvailability;
-  readonly metadata: Pick<Metadata, "unlistedBrokers">;
+  readonly health: Pick<BrokerHealth, "unlistedBrokers">;
   readonly clock: Clock;
   readonly random: Random;
   /** Called for each keyed record whose key does not determine its partition. */
@@ -55,7 +55,7 @@ export class ProducerTopic implements PartitionerTopic {
   /** Applies new metadata for the topic. */
   update(view: TopicView): void {
     // A fenced broker may still serve its sole replicas, but it may also have vanished.
-    const { unlistedBrokers } = this.#options.metadata;
+    const { unlistedBrokers } = this.#options.health;
     const withLeader = view.order.filter((index) => {
       const leaderId = view.partitions[index]?.leaderId ?? -1;
       return leaderId >= 0 && !unlistedBrokers.has(leaderId);

@@ -106,13 +106,13 @@ export class ProducerTopics {
   }
 
   #loadFromMetadata(name: string): ProducerTopic | undefined {
-    const { metadata, runtime } = this.#options.cluster;
+    const { health, metadata, runtime } = this.#options.cluster;
     const view = metadata.topic(name);
     if (view === undefined || view.partitions.length === 0) return undefined;
 
     const onKeyIgnored = (): void => this.#warnOfIgnoredKeys(name);
     const { clock, random } = runtime;
-    const options = { ...this.#options, metadata, clock, random, onKeyIgnored };
+    const options = { ...this.#options, health, clock, random, onKeyIgnored };
     const topic = new ProducerTopic(view, options);
     this.#topics.set(name, topic);
     return topic;

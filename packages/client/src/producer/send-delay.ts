@@ -14,7 +14,8 @@ export function sendDelayOf(cluster: Cluster, partitionError?: unknown): SendDel
   if (partitionError !== undefined)
     return { text: ` Last error: ${messageOf(partitionError)}`, cause: partitionError };
 
-  const { outage, connectingAddresses } = cluster;
+  const { connectingAddresses } = cluster;
+  const { outage } = cluster.health;
   if (outage !== undefined)
     return { text: ` The cluster is unreachable: ${outage.message}`, cause: outage };
 

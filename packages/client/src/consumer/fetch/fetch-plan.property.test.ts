@@ -7,7 +7,7 @@ import type { FetchedFrom } from "@naru/connection";
 import type { FetchResponse } from "@naru/protocol/messages/fetch";
 import * as fc from "fast-check";
 import type { ClusterView } from "../../cluster/cluster-view.ts";
-import { Metadata } from "../../cluster/metadata.ts";
+import { emptyMetadata } from "../../cluster/metadata.fixture.ts";
 import type { AssignedPartition } from "../assigned-partition.ts";
 import { Assignment } from "../assignment.ts";
 import { inReadOrder } from "../partition-subset.ts";
@@ -25,7 +25,7 @@ const hasLag = ({ highWatermark, fetchOffset }: AssignedPartition) =>
 
 class Model {
   readonly assignment = new Assignment();
-  readonly metadata = new Metadata();
+  readonly metadata = emptyMetadata();
   readonly inFlight = new Map<AssignedPartition, PlannedFetch>();
   nowMs = 1;
   leaderEpoch = 0;
