@@ -32,6 +32,11 @@ export interface TopicView {
   readonly order: readonly number[];
 }
 
+/** The leaders of some or all partitions of a topic. */
+export interface TopicLeaders extends Pick<TopicView, "name" | "topicId"> {
+  readonly partitions: readonly Pick<PartitionView, "index" | "leaderId" | "leaderEpoch">[];
+}
+
 /** A snapshot of the cluster metadata from one broker's response. */
 export interface ClusterView {
   readonly clusterId: string | null;

@@ -2,106 +2,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { apis } from "@naru/protocol";
-import { decodeMetadataRequest, encodeMetadataResponse } from "@naru/protocol/messages/metadata";
-import { silentLogger } from "@naru/runtime";
-import { script, ScriptedCluster, TOPIC_ID } from "../scripted-broker.fixture.ts";
-import type { Cluster, ClusterOptions } from "./cluster.ts";
+import { AFTER, BEFORE, Fixture, PARTITION } from "./cross-check.fixture.ts";
 import { metadataCall } from "./metadata-call.ts";
 
 const MINUTE_MS = 60_000;
-
-/** What one broker reports about the cluster and about partition t-0. */
-interface Report {
-  readonly brokers: readonly number[];
-  readonly leaderId: number;
-  readonly leaderEpoch: number;
-  readonly delayMs?: number;
-}
-
-const BEFORE: Report = { brokers: [1, 2, 3], leaderId: 1, leaderEpoch: 4 };
-const AFTER: Report = { brokers: [2, 3], leaderId: 2, leaderEpoch: 5 };
-
-class Fixture {
-  readonly brokers: ScriptedCluster;
-  readonly client: Cluster;
-  readonly log: string[] = [];
-  reportOf: (nodeId: number) => Report;
-  hostOf = (nodeId: number) => `broker${nodeId}`;
-
-  /** Starts a client that has loaded the metadata from broker 1. */
-  static async start(
-    brokerCount = 3,
-    options: Partial<ClusterOptions> = {},
-    prepare?: (fixture: Fixture) => void,
-  ): Promise<Fixture> {
-    const brokers = await ScriptedCluster.start({ brokerCount, networkLatencyMsMax: 0 });
-    const fixture = new Fixture(brokers, brokerCount, options);
-    prepare?.(fixture);
-    await brokers.run(fixture.client.refresh(["t"]));
-    brokers.requests.length = 0;
-    return fixture;
-  }
-
-  private constructor(brokers: ScriptedCluster, count: number, options: Partial<ClusterOptions>) {
-    const logAt = (level: string) => (line: string) => void this.log.push(`${level} ${line}`);
-    const logger = { ...silentLogger, info: logAt("info"), warn: logAt("warn") };
-    const ids = Array.from({ length: count }, (_, index) => index + 1);
-    this.brokers = brokers;
-    this.client = brokers.client({ logger, ...options });
-    this.reportOf = () => ({ ...BEFORE, brokers: ids });
-
-    const respond = script(decodeMetadataRequest, encodeMetadataResponse, async ({ topics }) => {
-      const report = this.reportOf(Number(brokers.requests.at(-1)!.split("@")[1]));
-      if (report.delayMs !== undefined) await brokers.sim.clock.after(report.delayMs);
-
-      const { leaderId, leaderEpoch } = report;
-      const replicas = { replicaNodes: ids, isrNodes: ids, offlineReplicas: [] };
-      const partitions = [{ errorCode: 0, partitionIndex: 0, leaderId, leaderEpoch, ...replicas }];
-      return {
-        brokers: report.brokers.map((nodeId) => ({
-          nodeId,
-          host: this.hostOf(nodeId),
-          port: 9092,
-        })),
-        clusterId: "scripted",
-        controllerId: 1,
-        topics: topics!.map(({ name }) => ({ errorCode: 0, name, topicId: TOPIC_ID, partitions })),
-      };
-    });
-    brokers.on(apis.Metadata, respond);
-  }
-
-  get leaderId(): number | undefined {
-    return this.client.metadata.leaderOf("t", 0);
-  }
-
-  hide(...nodeIds: number[]): void {
-    this.brokers.sim.links.partition(["localhost"], nodeIds.map(this.hostOf));
-  }
-
-  /** Returns the duration of the check before a lookup. */
-  lookupMs(timeoutMs?: number): Promise<number> {
-    return this.#measureMs(this.client.crossCheck.confirmLeaders(["t"], { timeoutMs }));
-  }
-
-  resetMs(): Promise<number> {
-    return this.#measureMs(this.client.crossCheck.confirmBefore("a reset", ["t"]));
-  }
-
-  /** Uses a connection every second, as a producer or a consumer does. */
-  async use(durationMs: number, nodeId = 1): Promise<void> {
-    for (let elapsedMs = 0; elapsedMs < durationMs; elapsedMs += 1_000) {
-      await this.brokers.run(Promise.resolve(this.client.connection(nodeId)));
-      await this.brokers.pass(1_000);
-    }
-  }
-
-  async #measureMs(check: Promise<unknown>): Promise<number> {
-    const startMs = this.brokers.nowMs;
-    await this.brokers.run(check);
-    return Math.round(this.brokers.nowMs - startMs);
-  }
-}
 
 test("a lookup learns the new leader, although the stale broker responds first", async () => {
   const fixture = await Fixture.start();
@@ -174,7 +78,9 @@ test("a lookup takes one round trip, and concurrent lookups share it", async () 
   fixture.brokers.roundTripMs = 40;
   fixture.brokers.requests.length = 0;
 
-  const lookups = Array.from({ length: 48 }, () => fixture.client.crossCheck.confirmLeaders(["t"]));
+  const lookups = Array.from({ length: 48 }, () =>
+    fixture.client.crossCheck.confirmLeaders([PARTITION]),
+  );
   const startMs = fixture.brokers.nowMs;
   await fixture.brokers.run(Promise.all(lookups));
 
@@ -184,7 +90,7 @@ test("a lookup takes one round trip, and concurrent lookups share it", async () 
 test("a lookup does not rely on requests that were sent before it", async () => {
   const fixture = await Fixture.start();
   fixture.reportOf = () => ({ ...BEFORE, delayMs: 100 });
-  void fixture.client.crossCheck.confirmLeaders(["t"]);
+  void fixture.client.crossCheck.confirmLeaders([PARTITION]);
   await fixture.brokers.pass(50);
 
   fixture.reportOf = (nodeId) => (nodeId === 1 ? BEFORE : AFTER);

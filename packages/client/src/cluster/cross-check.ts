@@ -14,6 +14,7 @@
  */
 import { ConnectionError } from "@naru/protocol";
 import { waitAtMost, type Logger } from "@naru/runtime";
+import type { TopicPartition } from "../consumer/topic-partition.ts";
 import type { RetryPolicy } from "../retry.ts";
 import { addressName } from "./address-name.ts";
 import {
@@ -25,6 +26,7 @@ import {
 } from "./broker-sample.ts";
 import type { ClusterView } from "./cluster-view.ts";
 import type { Connections } from "./connections.ts";
+import { planLeaderRequest } from "./leader-request.ts";
 import type { MetadataUpdates } from "./metadata-updates.ts";
 
 /** The part of `Cluster` that cross-checks use. */
@@ -37,7 +39,7 @@ interface CheckedCluster extends SampledCluster {
 
 /** A round of requests that has not started yet. All callers until then share it. */
 interface NextRound {
-  readonly topics: Set<string>;
+  readonly partitions: Map<string, Set<number>>;
   isThorough: boolean;
   /** Resolves when the prompt responses have been applied. */
   readonly done: Promise<RoundResult>;
@@ -81,20 +83,24 @@ export class CrossCheck {
    * broker responded, and never rejects.
    */
   async run(): Promise<boolean> {
-    const topics = this.#cluster.metadata.disputedTopics.map(({ name }) => name);
-    const { views } = await this.#joinRound(topics).done;
+    const { disputedTopics } = this.#cluster.metadata;
+    const disputed = disputedTopics.map(({ name }) => ({ topic: name, partition: 0 }));
+    const { views } = await this.#joinRound(disputed).done;
     return views.length > 0;
   }
 
   /**
-   * Confirms the leaders of these topics before a lookup. Takes at most half of the lookup's
+   * Confirms the leaders of these partitions before a lookup. Takes at most half of the lookup's
    * timeout, and never rejects. Returns the ids of this cluster's brokers that responded.
    */
-  async confirmLeaders(topics: Iterable<string>, { timeoutMs }: Lookup = {}): Promise<number[]> {
+  async confirmLeaders(
+    partitions: readonly TopicPartition[],
+    { timeoutMs }: Lookup = {},
+  ): Promise<number[]> {
     if (!this.isPossible) return [];
 
     let responded: readonly SampledView[] = [];
-    const done = this.#joinRound(topics).done.then(({ views }) => {
+    const done = this.#joinRound(partitions).done.then(({ views }) => {
       responded = views;
       if (views.length > 0 && !this.#isConfirmed(views))
         this.#logUnconfirmed("info", views, "Offset lookups continue");
@@ -119,10 +125,10 @@ export class CrossCheck {
    * Like `confirmLeaders`, before a step that discards something, such as "an offset reset". Also
    * waits for slow brokers. Rejects with a retriable error if no broker responds.
    */
-  async confirmBefore(step: string, topics: Iterable<string>): Promise<void> {
+  async confirmBefore(step: string, partitions: readonly TopicPartition[]): Promise<void> {
     if (!this.isPossible) return;
 
-    const round = this.#joinRound(topics);
+    const round = this.#joinRound(partitions);
     round.isThorough = true;
     const { views: prompt, eventual } = await round.done;
     if (this.#isConfirmed(prompt)) return;
@@ -140,21 +146,23 @@ export class CrossCheck {
     this.#isClosed = true;
   }
 
-  #joinRound(topics: Iterable<string>): NextRound {
+  #joinRound(partitions: readonly TopicPartition[]): NextRound {
     this.#nextRound ??= {
-      topics: new Set(),
+      partitions: new Map(),
       isThorough: false,
       done: this.#lastRound.then(() => this.#runRound(this.#nextRound!)),
     };
     this.#lastRound = this.#nextRound.done;
 
-    for (const topic of topics) this.#nextRound.topics.add(topic);
+    for (const { topic, partition } of partitions)
+      this.#nextRound.partitions.getOrInsertComputed(topic, () => new Set()).add(partition);
     return this.#nextRound;
   }
 
-  async #runRound({ topics, isThorough }: NextRound): Promise<RoundResult> {
+  async #runRound({ partitions, isThorough }: NextRound): Promise<RoundResult> {
     this.#nextRound = undefined;
-    const { prompt, eventual } = this.#sample.request([...topics], { isThorough });
+    const request = planLeaderRequest(this.#cluster.metadata, partitions);
+    const { prompt, eventual } = this.#sample.request(request, { isThorough });
 
     const views = await prompt;
     this.#apply(views);
@@ -183,7 +191,7 @@ export class CrossCheck {
     if (isAgreed && !hasSameAddresses(metadata, first)) this.#changeBrokers(first);
 
     if (views.length >= RESPONSES_NEEDED) metadata.settleDisputes(views.map(({ view }) => view));
-    for (const { view } of views) metadata.learnLeaders(view);
+    for (const { leaders } of views) metadata.learnLeaders(leaders);
   }
 
   #changeBrokers(view: ClusterView): void {

@@ -1,6 +1,12 @@
 import { ZERO_UUID, type ErrorName, type ErrorPlace } from "@naru/protocol";
 import type { BrokerHealth } from "./broker-health.ts";
-import type { BrokerView, ClusterView, PartitionView, TopicView } from "./cluster-view.ts";
+import type {
+  BrokerView,
+  ClusterView,
+  PartitionView,
+  TopicLeaders,
+  TopicView,
+} from "./cluster-view.ts";
 
 /** The part of `BrokerHealth` that the cache uses. */
 type MetadataHealth = Pick<
@@ -178,16 +184,20 @@ export class Metadata {
   }
 
   /** Applies the newer leaders of a response, which may lag. No topic is added or removed. */
-  learnLeaders(view: ClusterView): void {
-    for (const { name: topic, topicId, partitions } of view.topics.values()) {
+  learnLeaders(topics: readonly TopicLeaders[]): void {
+    for (const { name: topic, topicId, partitions } of topics) {
       if (this.#topics.get(topic)?.topicId !== topicId) continue;
       for (const each of partitions) this.learnLeader({ topic, partition: each.index }, each);
     }
   }
 
-  /** The topics for which responses keep reporting a lower leader epoch and another leader. */
+  /** Returns whether responses keep reporting a lower leader epoch and another leader. */
+  isDisputed(topic: string): boolean {
+    return this.#topics.get(topic)?.partitions.some(this.#isDisputed) === true;
+  }
+
   get disputedTopics(): TopicView[] {
-    return [...this.#topics.values()].filter(({ partitions }) => partitions.some(this.#isDisputed));
+    return [...this.#topics.values()].filter(({ name }) => this.isDisputed(name));
   }
 
   /** Accepts the lower epoch of a disputed partition if every view has one, as after a restore. */

@@ -145,7 +145,7 @@ export class Positions {
   async #isStillOutOfRange(assigned: AssignedPartition): Promise<boolean> {
     const { crossCheck, metadata } = this.#options.cluster;
     const { topic, position, fetchedView } = assigned;
-    await crossCheck.confirmBefore("an offset reset", [topic]);
+    await crossCheck.confirmBefore("an offset reset", [assigned]);
 
     const hasMoved = assigned.position !== position || assigned.fetchOffset !== position;
     if (hasMoved || assigned.isGone || this.#isClosed) return false;

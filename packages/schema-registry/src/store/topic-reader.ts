@@ -54,7 +54,7 @@ export class TopicReader {
   async isLeaderCurrent(): Promise<boolean> {
     const { crossCheck, metadata } = this.#cluster;
     const fetchedView = this.#fetchedView;
-    await crossCheck.confirmLeaders([this.#topic]);
+    await crossCheck.confirmLeaders([{ topic: this.#topic, partition: 0 }]);
     return metadata.isLeaderCurrent(this.#topic, fetchedView);
   }
 

@@ -134,10 +134,7 @@ export function confirmedLeader(lookup: Lookup): Route<TopicPartition> {
     ...leader,
     async find(cluster, items, attempt) {
       await leader.find(cluster, items, attempt);
-      await cluster.crossCheck.confirmLeaders(
-        items.map(({ topic }) => topic),
-        lookup,
-      );
+      await cluster.crossCheck.confirmLeaders(items, lookup);
       return cachedLeaders(cluster, items);
     },
   };
