@@ -8,7 +8,8 @@
  *   a connection attempt is slow     other addresses are tried first      a response
  *   a request times out              the same, and the idle connections   a response
  *                                    to that address are suspect
- *   a cross-check gets no response   lookups do not wait for the broker   a response, or 30 s
+ *   a cross-check's response is      lookups do not wait for the broker   a prompt response,
+ *   late or missing                                                       or 30 s
  *   the cluster omits the broker     it is tried last                     its return to the list
  *   every address fails              an outage                            any response
  */
@@ -20,6 +21,8 @@ import type { BrokerView, ClusterView } from "./cluster-view.ts";
 
 /** The age after which a slow or missed response predicts nothing. An idle client has no newer. */
 const CHECK_MAX_AGE_MS = 30_000;
+/** A broker is distant if it needs more than twice the time of two others, plus this margin. */
+const DISTANT_MARGIN_MS = 5;
 /** Bounds the memory of a client whose cluster keeps replacing its node ids. */
 const UNLISTED_BROKERS_MAX = 100;
 
@@ -120,6 +123,14 @@ export class BrokerHealth {
   /** Returns the time that a cross-check may expect. If one broker is hidden, others may be too. */
   expectedResponseMs(nodeId: number): number {
     return this.checkResponseMs(nodeId) ?? (this.#hasHiddenBroker ? Infinity : 0);
+  }
+
+  /** Returns whether two of the `peers` have recently responded much sooner than this broker. */
+  isDistant(nodeId: number, peers: readonly BrokerView[]): boolean {
+    const responseMs = this.expectedResponseMs(nodeId);
+    const isMuchFaster = (peer: BrokerView): boolean =>
+      2 * this.expectedResponseMs(peer.nodeId) + DISTANT_MARGIN_MS < responseMs;
+    return peers.filter(isMuchFaster).length >= 2;
   }
 
   /** Sorts addresses: healthy, slow, just failed, and last those that the cluster omits. */

@@ -41,6 +41,7 @@ interface CheckedCluster extends SampledCluster {
 interface NextRound {
   readonly partitions: Map<string, Set<number>>;
   isThorough: boolean;
+  awaitsDistant: boolean;
   /** Resolves when the prompt responses have been applied. */
   readonly done: Promise<RoundResult>;
 }
@@ -85,12 +86,15 @@ export class CrossCheck {
   async run(): Promise<boolean> {
     const { disputedTopics } = this.#cluster.metadata;
     const disputed = disputedTopics.map(({ name }) => ({ topic: name, partition: 0 }));
-    const { views } = await this.#joinRound(disputed).done;
+    const round = this.#joinRound(disputed);
+    round.awaitsDistant = true;
+
+    const { views } = await round.done;
     return views.length > 0;
   }
 
   /**
-   * Confirms the leaders of these partitions before a lookup. Takes at most half of the lookup's
+   * Confirms the leaders of these partitions for a lookup. Takes at most half of the lookup's
    * timeout, and never rejects. Returns the ids of this cluster's brokers that responded.
    */
   async confirmLeaders(
@@ -129,7 +133,7 @@ export class CrossCheck {
     if (!this.isPossible) return;
 
     const round = this.#joinRound(partitions);
-    round.isThorough = true;
+    round.isThorough = round.awaitsDistant = true;
     const { views: prompt, eventual } = await round.done;
     if (this.#isConfirmed(prompt)) return;
 
@@ -150,6 +154,7 @@ export class CrossCheck {
     this.#nextRound ??= {
       partitions: new Map(),
       isThorough: false,
+      awaitsDistant: false,
       done: this.#lastRound.then(() => this.#runRound(this.#nextRound!)),
     };
     this.#lastRound = this.#nextRound.done;
@@ -159,10 +164,19 @@ export class CrossCheck {
     return this.#nextRound;
   }
 
-  async #runRound({ partitions, isThorough }: NextRound): Promise<RoundResult> {
+  async #runRound({ partitions, isThorough, awaitsDistant }: NextRound): Promise<RoundResult> {
     this.#nextRound = undefined;
-    const request = planLeaderRequest(this.#cluster.metadata, partitions);
-    const { prompt, eventual } = this.#sample.request(request, { isThorough });
+    const { metadata } = this.#cluster;
+    const request = planLeaderRequest(metadata, partitions);
+    // The broker list of a late response may be outdated, but leader epochs only increase.
+    const onLate = (late: SampledView): void => {
+      if (this.#isOfThisCluster(late)) metadata.learnLeaders(late.leaders);
+    };
+    const { prompt, eventual } = this.#sample.request(request, {
+      isThorough,
+      awaitsDistant,
+      onLate,
+    });
 
     const views = await prompt;
     this.#apply(views);

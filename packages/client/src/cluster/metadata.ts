@@ -1,4 +1,5 @@
 import { ZERO_UUID, type ErrorName, type ErrorPlace } from "@naru/protocol";
+import type { TopicPartition } from "../consumer/topic-partition.ts";
 import type { BrokerHealth } from "./broker-health.ts";
 import type {
   BrokerView,
@@ -112,6 +113,12 @@ export class Metadata {
   leaderOf(topic: string, partition: number): number | undefined {
     const leaderId = this.partition(topic, partition)?.leaderId ?? -1;
     return leaderId < 0 ? undefined : leaderId;
+  }
+
+  /** Like `leaderOf`, but ignores a leader that the cluster omits if another replica can succeed it. */
+  currentLeaderOf({ topic, partition }: TopicPartition): number | undefined {
+    const isCurrent = this.isLeaderCurrent(topic, this.partition(topic, partition));
+    return isCurrent ? this.leaderOf(topic, partition) : undefined;
   }
 
   /** Returns whether a partition still has the leader and the leader epoch of an earlier view. */

@@ -115,38 +115,27 @@ export const quorumLeader: Route<unknown> = {
 export const leader: Route<TopicPartition> = {
   async find(cluster, items, attempt) {
     const { metadata } = cluster;
-    const isKnown = items.every(
-      ({ topic, partition }) => metadata.leaderOf(topic, partition) !== undefined,
-    );
+    const isKnown = items.every((item) => metadata.currentLeaderOf(item) !== undefined);
     if (attempt > 1 || !isKnown) {
       await cluster.refresh([...new Set(items.map(({ topic }) => topic))]);
     }
-    return cachedLeaders(cluster, items);
+    return items.map((item) => metadata.currentLeaderOf(item) ?? noLeaderError(cluster, item));
   },
   retriableErrors: transientErrors,
   mayLagController: true,
   isKnown: isKnownPartition,
 };
 
-/** Like `leader`, after a cross-check, because a stale leader returns old offsets. */
-export function confirmedLeader(lookup: Lookup): Route<TopicPartition> {
-  return {
-    ...leader,
-    async find(cluster, items, attempt) {
-      await leader.find(cluster, items, attempt);
-      await cluster.crossCheck.confirmLeaders(items, lookup);
-      return cachedLeaders(cluster, items);
-    },
-  };
-}
+/** Like `leader`, for a call that cross-checks. The check can find a leader that is not cached. */
+export const leaderOrAnyBroker: Route<TopicPartition> = {
+  ...leader,
+  async find(cluster, items, attempt) {
+    const destinations = await leader.find(cluster, items, attempt);
+    return destinations.map((each) => (typeof each === "number" ? each : ANY_BROKER));
+  },
+};
 
-function cachedLeaders(cluster: Cluster, items: readonly TopicPartition[]): (number | Error)[] {
-  return items.map(
-    (item) => cluster.metadata.leaderOf(item.topic, item.partition) ?? noLeaderError(cluster, item),
-  );
-}
-
-function noLeaderError(cluster: Cluster, topicPartition: TopicPartition): ProtocolError {
+export function noLeaderError(cluster: Cluster, topicPartition: TopicPartition): ProtocolError {
   const name = nameOfPartition(topicPartition);
   const error = cluster.metadata.errorOf(topicPartition.topic);
   if (isKnownPartition(cluster, topicPartition) || error === "LEADER_NOT_AVAILABLE") {

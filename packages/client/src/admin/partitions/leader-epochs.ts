@@ -7,7 +7,7 @@ import { settleEach, type BatchedCall } from "../calls/batched-call.ts";
 import { byTopic, nameOfPartition } from "../calls/by-topic.ts";
 import { valuesOrErrors } from "../calls/item-results.ts";
 import { leader } from "../calls/routing.ts";
-import { listOffsetsOf, type ListedOffset } from "./list-offsets.ts";
+import { uncheckedListOffsetsOf, type ListedOffset } from "./list-offsets.ts";
 
 /** Before version 3 (Kafka 2.3), the request needs the CLUSTER_ACTION ACL, which consumers lack. */
 export const epochEndCall: typeof offsetForLeaderEpochCall = {
@@ -26,7 +26,7 @@ export function tryListLogEnds(
   timeoutMs: number,
 ): Promise<(ListedOffset | undefined)[]> {
   // This runs at every checkpoint, so it relies on the periodic cross-check.
-  const call = { ...listOffsetsOf(cluster, { timeoutMs }), route: leader };
+  const call = uncheckedListOffsetsOf(cluster, { timeoutMs });
   return tryCall(cluster, partitions, call, timeoutMs);
 }
 
