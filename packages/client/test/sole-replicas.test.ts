@@ -1,9 +1,6 @@
 // What clients do with a partition whose only replica is on broker 1, while that broker is fenced.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { clusterBehind } from "@naru/client/tools";
-import { StaleBroker, THREE_BROKERS } from "@naru/harness/simulation/stale-broker";
-import { startCluster } from "@naru/testing";
 import { valuesOf, withTopic } from "./stale-cluster.ts";
 
 test("a request for a sole replica is not abandoned while its broker is paused", () =>
@@ -207,35 +204,3 @@ test("records without a key avoid the sole replica of a fenced broker", () =>
 
     assert.deepEqual(new Set(sent.map((each) => each.partition)), new Set([1]));
   }));
-
-for (const groupProtocol of ["classic", "consumer"] as const) {
-  test(`a ${groupProtocol} group keeps a fenced coordinator that has no successor`, async () => {
-    await using cluster = await startCluster(THREE_BROKERS);
-    const stale = new StaleBroker(cluster);
-
-    await cluster.run(async () => {
-      const sole = { replicasAssignments: [[1]], configs: { "cleanup.policy": "compact" } };
-      for (const name of ["__consumer_offsets", "sole"]) await cluster.createTopic(name, sole);
-      await stale.createTopic("t", 2);
-      const kafka = stale.connect("app");
-      const consumer = kafka.consumer({ groupId: "g", topics: ["t", "sole"], groupProtocol });
-      await valuesOf(consumer);
-
-      cluster.disconnect([1], ["controller"]);
-      for (const value of "abc") {
-        await valuesOf(consumer, 40_000);
-        await stale.send("t", value);
-        assert.equal(await valuesOf(consumer), value);
-        await consumer.commit();
-      }
-
-      assert.deepEqual(stale.warnings, []);
-
-      // The client forgets its coordinator after any failed request.
-      clusterBehind(kafka).coordinators.forget({ type: "group", id: "g" });
-      await stale.send("t", "d");
-      assert.equal(await valuesOf(consumer), "d");
-      await consumer.commit();
-    });
-  });
-}

@@ -46,6 +46,7 @@ export class ScriptedCluster {
       requestNode,
       requestAny,
       crossCheck: { confirmBrokers: async () => {} },
+      coordinators: { requireListed: async () => {} },
       refresh,
     } as unknown as Cluster;
   }

@@ -10,7 +10,8 @@
  *                                    to that address are suspect
  *   a cross-check's response is      lookups do not wait for the broker   a prompt response,
  *   late or missing                                                       or 30 s
- *   the cluster omits the broker     it is tried last                     its return to the list
+ *   the cluster omits the broker     it is tried last, and keeps only     its return to the list
+ *                                    the roles that have no successor
  *   every address fails              an outage                            any response
  */
 import type { BrokerAddress, BrokerConnection } from "@naru/connection";

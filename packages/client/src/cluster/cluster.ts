@@ -279,7 +279,7 @@ export class Cluster {
   /** Returns the open connection to a broker, synchronously if one exists. */
   connection(nodeId: number, lane?: string): BrokerConnection | Promise<BrokerConnection> {
     this.#watch?.onUse();
-    const broker = this.metadata.usableBroker(nodeId);
+    const broker = this.#usableBroker(nodeId);
     return broker === undefined
       ? this.#connectToUnknown(nodeId, lane)
       : this.#connections.getOrOpen(broker, lane);
@@ -298,7 +298,7 @@ export class Cluster {
    * Opens a connection that a lane will need soon. Its first request reports any failure.
    */
   preconnect(nodeId: number, lane: string): void {
-    const broker = this.metadata.brokers.get(nodeId);
+    const broker = this.#usableBroker(nodeId);
     if (broker !== undefined)
       Promise.resolve(this.#connections.getOrOpen(broker, lane)).catch(() => {});
   }
@@ -423,6 +423,16 @@ export class Cluster {
     if (active !== undefined) this.health.setSlow(active, { isSlow: false });
     const known = [...(active ? [active] : []), ...brokers.values(), ...this.#bootstrap];
     return this.health.sort([...new Map(known.map((each) => [addressName(each), each])).values()]);
+  }
+
+  /** Returns a listed broker, or an unlisted one with a partition or a group that cannot move. */
+  #usableBroker(nodeId: number): BrokerAddress | undefined {
+    const listed = this.metadata.brokers.get(nodeId);
+    if (listed !== undefined) return listed;
+
+    const isInUse =
+      this.metadata.soleReplicaTopics(nodeId).length > 0 || this.coordinators.keeps(nodeId);
+    return isInUse ? this.health.unlistedBrokers.get(nodeId) : undefined;
   }
 
   async #connectToUnknown(nodeId: number, lane?: string): Promise<BrokerConnection> {

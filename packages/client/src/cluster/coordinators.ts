@@ -31,7 +31,8 @@ export interface CoordinatorKey {
 /** The part of `Cluster` that coordinator lookups use. */
 interface CoordinatorCluster {
   readonly health: BrokerHealth;
-  readonly metadata: Pick<Metadata, "brokers" | "usableBroker" | "learnBrokers">;
+  readonly metadata: Pick<Metadata, "brokers" | "learnBrokers">;
+  refresh(topics: readonly string[]): Promise<unknown>;
   requestAny<RequestDraft, Response>(
     call: ApiCall<RequestDraft, Response>,
     request: RequestDraft,
@@ -54,6 +55,12 @@ interface CachedLookup {
   nodeId: number;
 }
 
+interface LastFound {
+  readonly coordinator: Coordinator;
+  /** Whether it has stayed in use after the cluster fenced it. */
+  isKept: boolean;
+}
+
 /** Errors that only the current coordinator returns. */
 const BUSY_ERRORS: ReadonlySet<ErrorName> = new Set([
   "COORDINATOR_LOAD_IN_PROGRESS",
@@ -61,12 +68,15 @@ const BUSY_ERRORS: ReadonlySet<ErrorName> = new Set([
   "UNSTABLE_OFFSET_COMMIT",
 ]);
 
-/** Finds coordinators, and caches each one until it moves or becomes unreachable. */
+/**
+ * Finds coordinators, and caches each one until it moves or becomes unreachable. A fenced
+ * coordinator stays in use while it is connected and has no successor, as a sole replica does.
+ */
 export class Coordinators {
   readonly #cluster: CoordinatorCluster;
   readonly #cache = new Map<string, CachedLookup>();
-  /** The fenced coordinators that have no successor yet. A failed request does not remove them. */
-  readonly #fenced = new Map<string, CachedLookup>();
+  /** The result of each key's last successful lookup. A failed request does not remove it. */
+  readonly #lastFound = new Map<string, LastFound>();
 
   constructor(cluster: CoordinatorCluster) {
     this.#cluster = cluster;
@@ -80,13 +90,7 @@ export class Coordinators {
     if (cached !== undefined && !this.#cluster.health.unlistedBrokers.has(cached.nodeId))
       return cached.found;
 
-    const last = this.#fenced.get(name) ?? cached;
-    const isFenced = last !== undefined && this.#cluster.health.unlistedBrokers.has(last.nodeId);
-    if (isFenced) this.#fenced.set(name, last);
-    else this.#fenced.delete(name);
-
-    const found = isFenced ? this.#lookUpSuccessor(key, last) : this.#lookUp(key);
-    const lookup = { found, nodeId: -1 };
+    const lookup = { found: this.#lookUpOrKeep(key), nodeId: -1 };
     this.#cache.set(name, lookup);
     lookup.found.then(
       ({ nodeId }) => (lookup.nodeId = nodeId),
@@ -97,6 +101,29 @@ export class Coordinators {
 
   forget(key: CoordinatorKey): void {
     this.#cache.delete(nameOf(key));
+  }
+
+  /** Returns whether a fenced broker is still in use as a coordinator. */
+  keeps(nodeId: number): boolean {
+    const found = this.#lastFound.values();
+    return found.some(({ coordinator, isKept }) => isKept && coordinator.nodeId === nodeId);
+  }
+
+  /**
+   * Rejects with a retriable error if the cluster omits this coordinator. Its committed offsets may
+   * be outdated, because FindCoordinator does not show whether a successor has come and gone.
+   */
+  async requireListed(nodeId: number): Promise<void> {
+    const { unlistedBrokers } = this.#cluster.health;
+    // The broker may have rejoined since the last Metadata response.
+    if (unlistedBrokers.has(nodeId)) await this.#cluster.refresh([]);
+    if (!unlistedBrokers.has(nodeId)) return;
+
+    throw new ProtocolError(
+      "COORDINATOR_NOT_AVAILABLE",
+      `broker ${nodeId}: the cluster no longer lists this coordinator, so its committed offsets ` +
+        "may be outdated. Check that the broker is running and can reach the controller.",
+    );
   }
 
   /**
@@ -122,17 +149,19 @@ export class Coordinators {
     return this.#cluster.withRetries(nameOf(key), attemptOnce, options);
   }
 
-  /** Keeps a fenced coordinator that is still in use, while no other one is available. */
-  async #lookUpSuccessor(key: CoordinatorKey, fenced: CachedLookup): Promise<Coordinator> {
+  async #lookUpOrKeep(key: CoordinatorKey): Promise<Coordinator> {
     try {
-      const successor = await this.#lookUp(key);
-      this.#fenced.delete(nameOf(key));
-      return successor;
+      const coordinator = await this.#lookUp(key);
+      this.#lastFound.set(nameOf(key), { coordinator, isKept: false });
+      return coordinator;
     } catch (error) {
       const hasNoSuccessor = isProtocolError(error) && error.code === "COORDINATOR_NOT_AVAILABLE";
-      const isUsable = this.#cluster.metadata.usableBroker(fenced.nodeId) !== undefined;
-      if (hasNoSuccessor && isUsable) return fenced.found;
-      throw error;
+      const last = this.#lastFound.get(nameOf(key));
+      if (!hasNoSuccessor || last === undefined) throw error;
+
+      last.isKept = this.#cluster.health.isUnlistedButConnected(last.coordinator.nodeId);
+      if (!last.isKept) throw error;
+      return last.coordinator;
     }
   }
 

@@ -70,13 +70,6 @@ export class Metadata {
     return this.#view.brokers;
   }
 
-  /** Returns a listed broker, or an unlisted one that has the only replica of a partition. */
-  usableBroker(nodeId: number): BrokerView | undefined {
-    const listed = this.brokers.get(nodeId);
-    if (listed !== undefined || this.soleReplicaTopics(nodeId).length === 0) return listed;
-    return this.#health.unlistedBrokers.get(nodeId);
-  }
-
   /** Returns the topics with a partition whose only replica is on this broker. */
   soleReplicaTopics(nodeId: number): string[] {
     const isSole = ({ replicas }: PartitionView): boolean =>

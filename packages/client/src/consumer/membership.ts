@@ -258,10 +258,11 @@ export class Membership implements PartitionOwner {
   async committed(partitions: readonly TopicPartition[]): Promise<readonly CommittedOffset[]> {
     const { cluster, settings } = this.#options;
     // A stale coordinator has old offsets. It cannot complete a rebalance, so a member is safe.
-    if (settings.groupId !== null && this.#member.metadata.generationId < 0)
+    const isMember = this.#member.metadata.generationId >= 0;
+    if (settings.groupId !== null && !isMember)
       await cluster.confirmBrokers({ timeoutMs: settings.defaultApiTimeoutMs });
 
-    return fetchCommitted(cluster, settings, partitions);
+    return fetchCommitted(cluster, settings, partitions, { isMember });
   }
 
   enforceRebalance(reason?: string): void {

@@ -132,7 +132,7 @@ export class TopicReader {
 
     try {
       const view = cluster.metadata.partition(topic, 0);
-      const leader = cluster.metadata.leaderOf(topic, 0);
+      const leader = cluster.metadata.currentLeaderOf({ topic, partition: 0 });
       const [fetched] =
         leader === undefined ? [] : await cluster.requestNode(leader, fetchBatchesCall, request);
       const error = fetched?.error ?? cluster.metadata.errorOf(topic) ?? "LEADER_NOT_AVAILABLE";

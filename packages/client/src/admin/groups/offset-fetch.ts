@@ -52,13 +52,17 @@ const offsetFetchCall = apiCall(
 
 /**
  * Sends OffsetFetch to one broker, and returns the results by group id. A broker before Kafka 3.0
- * receives one request per group.
+ * receives one request per group. Only a member of the group reads from a fenced coordinator,
+ * because a coordinator that has been replaced cannot complete a rebalance.
  */
-export function requestGroupOffsets(
+export async function requestGroupOffsets(
   cluster: Cluster,
   nodeId: number,
   request: OffsetsRequest,
+  { isMember = false }: { readonly isMember?: boolean } = {},
 ): Promise<Map<string, FetchedGroup>> {
+  if (!isMember) await cluster.coordinators.requireListed(nodeId);
+
   const send = async (groups: OffsetsRequest["groups"]): Promise<Map<string, FetchedGroup>> => {
     const call = fromVersion(offsetFetchCall, groups.length > 1 ? BATCHED_VERSION : 2);
     const response = await requestAt(cluster, nodeId, call, { ...request, groups });

@@ -41,6 +41,8 @@ export function listShareGroupOffsetsOf(
 ): BatchedCall<GroupOffsetsSpec, ShareGroupOffset[]> {
   const { find } = coordinatorOf<GroupOffsetsSpec>(({ groupId }) => groupKey(groupId));
   const list = async (nodeId: number, spec: GroupOffsetsSpec): Promise<ShareGroupOffset[]> => {
+    await cluster.coordinators.requireListed(nodeId);
+
     const topics = spec.partitions && byTopicName(spec.partitions, ({ partition }) => partition);
     const groups = [{ groupId: spec.groupId, topics: topics ?? null }];
     return offsetsIn(

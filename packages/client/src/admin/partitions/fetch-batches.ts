@@ -80,7 +80,7 @@ export function fetchBatches(
 
   const attempt = async (): Promise<FetchedBatches> => {
     try {
-      const leader = cluster.metadata.leaderOf(topic, partition);
+      const leader = cluster.metadata.currentLeaderOf(from);
       const [fetched] =
         leader === undefined
           ? []

@@ -19,23 +19,29 @@ export interface CommittedOffset extends TopicPartition {
   readonly metadata: string | null;
 }
 
+interface FetchOptions {
+  /** Whether the caller has joined the group. Default: false. */
+  readonly isMember?: boolean;
+  /** Called for each omitted partition with the offset -2, which KafkaJS stores to reset a group. */
+  readonly onEarliest?: (partition: TopicPartition) => void;
+}
+
 /**
  * Returns the group's committed offsets, omitting partitions without one. Waits for pending
- * transactional offset commits (KIP-447). Calls `onEarliest` for each omitted partition that has
- * the offset -2, which KafkaJS stores to reset a group.
+ * transactional offset commits (KIP-447).
  */
 export async function fetchCommitted(
   cluster: Cluster,
   { groupId, defaultApiTimeoutMs: timeoutMs }: ConsumerSettings,
   partitions: readonly TopicPartition[],
-  onEarliest?: (partition: TopicPartition) => void,
+  { isMember = false, onEarliest }: FetchOptions = {},
 ): Promise<CommittedOffset[]> {
   if (groupId === null || partitions.length === 0) return [];
 
   const request = { groups: [{ groupId, partitions }], requireStable: "ifSupported" } as const;
   const key = { type: "group", id: groupId } as const;
   const send = async ({ nodeId }: { readonly nodeId: number }): Promise<CommittedOffset[]> => {
-    const groups = await requestGroupOffsets(cluster, nodeId, request);
+    const groups = await requestGroupOffsets(cluster, nodeId, request, { isMember });
     const group = groups.get(groupId);
     const committed = committedOffsetsOf(groupId, group);
     warnedGroups.get(cluster)?.delete(groupId);
