@@ -192,6 +192,16 @@ test("a bump whose response was lost is retried", async () => {
   assert.deepEqual(requests().slice(0, 4), [CHECK, BUMP, CHECK, BUMP]);
 });
 
+test("a producer does not adopt the next epoch if the retry of a lost bump is rejected", async () => {
+  const { coordinator, leaders, commit, requests } = await startAfterRetry();
+  // A restarted coordinator responds in the same way as one that has initialized a successor.
+  coordinator.fail("InitProducerId", "lost", "PRODUCER_FENCED");
+
+  await assert.rejects(commit(), { code: "PRODUCER_FENCED", fatal: true });
+  assert.deepEqual(requests(), [CHECK, BUMP, CHECK, BUMP]);
+  assert.deepEqual(leaders.batches, ["7/0#0 v"]);
+});
+
 test("a transaction that begins after an unresolved commit does not fence a successor", async () => {
   const { coordinator, commit, requests } = await start();
   coordinator.fail("EndTxn", "silent", "silent");
