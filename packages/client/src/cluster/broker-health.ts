@@ -152,10 +152,11 @@ export class BrokerHealth {
 
   /** Records the failure of an attempt that used this `rotation`. */
   onConnectFailed(address: BrokerAddress, error: unknown, rotation: number): void {
-    const { runtime, reconnectBackoffMs: initialMs, reconnectBackoffMaxMs: maxMs } = this.#options;
+    const { runtime, reconnectBackoffMs, reconnectBackoffMaxMs } = this.#options;
     const state = this.#stateOf(address);
 
-    const ceilingMs = exponentialBackoffMs(state.failureCount, { initialMs, maxMs });
+    const backoff = { initialMs: reconnectBackoffMs, maxMs: reconnectBackoffMaxMs };
+    const ceilingMs = exponentialBackoffMs(state.failureCount, backoff);
     // Jitter of 20% keeps clients that lost the same broker from reconnecting at the same time.
     state.backoffEndMs = this.#nowMs + ceilingMs * (0.8 + 0.4 * runtime.random.next());
     state.failureCount += 1;
@@ -194,7 +195,7 @@ export class BrokerHealth {
     this.#outage = error;
   }
 
-  /** Records a broker's response time in a cross-check, which is Infinity if it missed the round. */
+  /** Records a broker's response time in a cross-check, or Infinity if it missed the round. */
   onCheck(nodeId: number, responseMs: number): void {
     const previousExpiryMs = this.#checks.get(nodeId)?.expiryMs ?? Infinity;
     const hasResponded = responseMs < Infinity || previousExpiryMs < Infinity;

@@ -30,7 +30,7 @@ export class Fixture {
   readonly described: string[] = [];
   partitionCount = 1;
   reportOf: (nodeId: number) => Report;
-  hostOf = (nodeId: number) => `broker${nodeId}`;
+  hostOf = (nodeId: number): string => `broker${nodeId}`;
   readonly #ids: number[];
 
   /** Starts a client that has loaded the metadata from broker 1. */

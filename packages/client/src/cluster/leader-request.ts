@@ -84,7 +84,7 @@ async function requestView(
   return clusterViewOf(await connection.request(metadataCall, request));
 }
 
-/** Returns undefined after an error code, or if `max.request.partition.size.limit` cut the range. */
+/** Returns undefined after an error code, or if the broker's page size cut the range short. */
 async function requestRange(
   connection: BrokerConnection,
   { topic: name, first, count }: Range,

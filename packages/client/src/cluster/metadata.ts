@@ -108,7 +108,7 @@ export class Metadata {
     return leaderId < 0 ? undefined : leaderId;
   }
 
-  /** Like `leaderOf`, but ignores a leader that the cluster omits if another replica can succeed it. */
+  /** Like `leaderOf`, but ignores an unlisted leader that another replica can succeed. */
   currentLeaderOf({ topic, partition }: TopicPartition): number | undefined {
     const isCurrent = this.isLeaderCurrent(topic, this.partition(topic, partition));
     return isCurrent ? this.leaderOf(topic, partition) : undefined;

@@ -11,8 +11,8 @@
  * The check and the bump are separate requests, and the protocol cannot make them atomic. The check
  * does not protect a successor that both initializes and opens a transaction between the two.
  *
- * A coordinator that has restarted rejects the retry of a bump whose response was lost. The producer
- * must accept that, because a new successor leaves exactly the same state.
+ * A coordinator that has restarted rejects the retry of a bump whose response was lost. The
+ * producer must accept that, because a new successor leaves exactly the same state.
  */
 import type { ApiCall } from "@naru/connection";
 import { apis, errorByCode, type ErrorName } from "@naru/protocol";

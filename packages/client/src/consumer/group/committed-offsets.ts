@@ -22,7 +22,7 @@ export interface CommittedOffset extends TopicPartition {
 interface FetchOptions {
   /** Whether the caller has joined the group. Default: false. */
   readonly isMember?: boolean;
-  /** Called for each omitted partition with the offset -2, which KafkaJS stores to reset a group. */
+  /** Called for each omitted partition with offset -2, which KafkaJS stores to reset a group. */
   readonly onEarliest?: (partition: TopicPartition) => void;
 }
 
