@@ -26,7 +26,8 @@ test("an offset above 2^53 does not hide other groups or mark the broker as unre
   const clusterState = new ClusterState();
   for (const id of ["huge", "plain"])
     clusterState.groups.set(id, Object.assign(new GroupState(id, 0), { coordinatorId: 1 }));
-  const cluster = { runtime, requestNode } as unknown as Cluster;
+  const coordinators = { requireListed: async () => {} };
+  const cluster = { runtime, requestNode, coordinators } as unknown as Cluster;
   const poll = new Poll({
     cluster,
     clusterState,
