@@ -74,6 +74,7 @@ export const featuresBenchmark: Benchmark = {
           report.record(`${feature.title}, ${label}`, name, spreads.of(name));
         const ratio = formatNumber(spreads.of("naru").median / spreads.of(PEER).median);
         const cells = CONTESTANTS.map((name) => spreads.of(name).toString());
+        report.line(`${feature.title}, ${label}: ${ratio}`);
         rows.push([feature.title, label, ...cells, ratio, feature.peerTitle]);
       }
     }
