@@ -241,6 +241,15 @@ test("an asynchronous serde keeps the order, and its error fails the stream", ()
     assert.deepEqual([values, await committed()], [range(0, 5), 5]);
   }));
 
+test("the error of a synchronous serde fails the stream without waiting for a timeout", () =>
+  withRecords(async ({ sim, create }) => {
+    const stream = create({}, topic("t", { value: serdes.long }));
+    const startMs = sim.clock.monotonicMs();
+
+    await assert.rejects(stream.toArray(), /t-0 at offset 0: the value cannot be deserialized/);
+    assert.ok(sim.clock.monotonicMs() - startMs < 5_000);
+  }));
+
 test("invalid options throw, and a failed start fails the stream", () =>
   withRecords(async ({ create }) => {
     assert.throws(() => create({ groupId: undefined } as never), /groupId is required/);

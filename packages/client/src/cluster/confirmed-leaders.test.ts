@@ -131,6 +131,7 @@ test("a lookup waits for two brokers that are equally distant", async () => {
 
 const laterChecks: Record<string, (fixture: Fixture) => Promise<unknown>> = {
   "a reset": (fixture) => fixture.resetMs(),
+  "a listing of committed offsets": ({ brokers, client }) => brokers.run(client.confirmBrokers()),
   "a periodic check": ({ brokers, client }) => brokers.run(client.crossCheck.run()),
 };
 

@@ -9,6 +9,7 @@ import {
 } from "@naru/protocol";
 import { isRetriable } from "../retry.ts";
 import type { BrokerHealth } from "./broker-health.ts";
+import type { BrokerView } from "./cluster-view.ts";
 import { findCoordinatorCall } from "./find-coordinator-call.ts";
 import type { Metadata } from "./metadata.ts";
 
@@ -57,8 +58,8 @@ interface CachedLookup {
 
 interface LastFound {
   readonly coordinator: Coordinator;
-  /** Whether it has stayed in use after the cluster fenced it. */
-  isKept: boolean;
+  /** Its entry among the unlisted brokers, if it has stayed in use. Each fencing has a new one. */
+  keptAs?: BrokerView | undefined;
 }
 
 /** Errors that only the current coordinator returns. */
@@ -105,8 +106,8 @@ export class Coordinators {
 
   /** Returns whether a fenced broker is still in use as a coordinator. */
   keeps(nodeId: number): boolean {
-    const found = this.#lastFound.values();
-    return found.some(({ coordinator, isKept }) => isKept && coordinator.nodeId === nodeId);
+    const broker = this.#cluster.health.unlistedBrokers.get(nodeId);
+    return broker !== undefined && this.#lastFound.values().some(({ keptAs }) => keptAs === broker);
   }
 
   /**
@@ -152,15 +153,18 @@ export class Coordinators {
   async #lookUpOrKeep(key: CoordinatorKey): Promise<Coordinator> {
     try {
       const coordinator = await this.#lookUp(key);
-      this.#lastFound.set(nameOf(key), { coordinator, isKept: false });
+      this.#lastFound.set(nameOf(key), { coordinator });
       return coordinator;
     } catch (error) {
       const hasNoSuccessor = isProtocolError(error) && error.code === "COORDINATOR_NOT_AVAILABLE";
       const last = this.#lastFound.get(nameOf(key));
       if (!hasNoSuccessor || last === undefined) throw error;
 
-      last.isKept = this.#cluster.health.isUnlistedButConnected(last.coordinator.nodeId);
-      if (!last.isKept) throw error;
+      const { health } = this.#cluster;
+      const { nodeId } = last.coordinator;
+      const isConnected = health.isUnlistedButConnected(nodeId);
+      last.keptAs = isConnected ? health.unlistedBrokers.get(nodeId) : undefined;
+      if (!isConnected) throw error;
       return last.coordinator;
     }
   }

@@ -122,6 +122,8 @@ export class CrossCheck {
   async confirmBrokers(lookup: Lookup = {}): Promise<void> {
     if (this.#isEnabled && !this.#cluster.metadata.isLoaded) await this.#cluster.refresh([]);
 
+    // A late response corrects only leaders, so a stale coordinator would stay in use.
+    if (this.isPossible) this.#joinRound([]).awaitsDistant = true;
     await this.confirmLeaders([], lookup);
   }
 

@@ -43,7 +43,7 @@ export function createHandlerCall(options: HandlerCallOptions): (work: WorkItem)
 }
 
 /** Like `HandledRecord.of`, but fails with the `serdeFailure`. */
-export function deserialize(
+function deserialize(
   work: WorkItem,
   record: RawRecord,
   topic: Topic,

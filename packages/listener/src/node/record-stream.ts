@@ -2,7 +2,7 @@ import { Readable } from "node:stream";
 import type { Kafka, Topic } from "@naru/client";
 import { Fifo, type Clock, type Timer } from "@naru/runtime";
 import { HandledRecord } from "../attempts/handled-record.ts";
-import { deserialize } from "../attempts/handler-call.ts";
+import { serdeFailure } from "../attempts/handler-call.ts";
 import { Emitter } from "../events.ts";
 import { listenerLogger } from "../listener-logger.ts";
 import type { ListenerTopics } from "../listener-options.ts";
@@ -86,7 +86,7 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
         new Promise((settle) => {
           delivery.beginAttempt();
           this.#unread.push({ delivery, worker, settle });
-          this.#pushNext();
+          void this.#pushNext();
         }),
       onDraining: () => this.#drain(),
       onFailure: (error: Error & { readonly code?: unknown }) =>
@@ -117,7 +117,7 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
     if (!this.#hasStarted) this.#start();
 
     this.#isRecordRequested = true;
-    this.#pushNext();
+    void this.#pushNext();
   }
 
   /** Called by Node.js when the stream has ended or is destroyed. */
@@ -130,7 +130,7 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
     this.#hasStarted = true;
     // `onFailure` reports a failed start.
     this.#container.start().catch(() => {});
-    this.#container.lease!.watch(() => this.#pushNext());
+    this.#container.lease!.watch(() => void this.#pushNext());
   }
 
   /** When the lease ends, takes back the open records, which may be waiting in a sink's queue. */
@@ -185,58 +185,37 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
   }
 
   /** Deserializes one record at a time, because an asynchronous serde could reorder them. */
-  #pushNext(): void {
+  async #pushNext(): Promise<void> {
     while (this.#isRecordRequested && this.#deserializing === undefined && this.#unread.size > 0) {
       const { worker } = this.#unread.peek()!;
       if (!worker.isClosed && worker.source.mayHaveMoved()) return;
 
       const next = this.#unread.shift()!;
       if (!worker.isClosed) this.#watchLease();
+      this.#deserializing = next;
+      const record = await this.#deserialize(next);
+      // The record was recalled meanwhile.
+      if (this.#deserializing !== next) return;
 
-      const record = this.#deserialize(next);
-      if (record instanceof Promise) void this.#pushLater(next, record);
-      else this.#pushRecord(next, record);
+      this.#deserializing = undefined;
+      if (record === undefined || next.worker.isClosed) continue;
+
+      this.#isRecordRequested = false;
+      this.push({ record, done: this.#openRecords.add(next) });
     }
   }
 
-  async #pushLater(
-    next: PendingRecord,
-    pending: Promise<HandledRecord | undefined>,
-  ): Promise<void> {
-    this.#deserializing = next;
-    const record = await pending;
-    // The record was recalled meanwhile.
-    if (this.#deserializing !== next) return;
-
-    this.#deserializing = undefined;
-    this.#pushRecord(next, record);
-    this.#pushNext();
-  }
-
-  #pushRecord(next: PendingRecord, record: HandledRecord | undefined): void {
-    if (record === undefined || next.worker.isClosed) return;
-
-    this.#isRecordRequested = false;
-    this.push({ record, done: this.#openRecords.add(next) });
-  }
-
-  /** Destroys the stream and yields undefined if a serde fails. */
-  #deserialize({
-    delivery,
-    worker,
-  }: PendingRecord): HandledRecord | undefined | Promise<HandledRecord | undefined> {
+  /** Destroys the stream and returns undefined if a serde fails. */
+  async #deserialize({ delivery, worker }: PendingRecord): Promise<HandledRecord | undefined> {
     const { record } = delivery;
     const topic = this.#settings.topics.serdes.get(record.topic);
     if (topic === undefined) return new HandledRecord(delivery, record);
 
-    const fail = (error: unknown): undefined => {
-      if (!worker.isClosed) this.destroy(error as Error);
-    };
     try {
-      const handled = deserialize(delivery, record, topic);
-      return handled instanceof Promise ? handled.catch(fail) : handled;
+      return await HandledRecord.of(delivery, record, topic);
     } catch (error) {
-      return fail(error);
+      if (!worker.isClosed) this.destroy(serdeFailure(record, error));
+      return undefined;
     }
   }
 }

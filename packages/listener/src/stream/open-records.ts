@@ -135,8 +135,8 @@ export class OpenRecords {
   }
 
   #advanceOldest(): void {
-    this.#oldest = this.#records.size === 0 ? undefined : this.#records.values().next().value;
-    if (this.#oldest !== undefined) this.#oldestSinceMs = this.#options.clock.monotonicMs();
+    [this.#oldest] = this.#records;
+    this.#oldestSinceMs = this.#options.clock.monotonicMs();
   }
 
   #checkStuck(): void {
