@@ -1,7 +1,7 @@
 // Goal: the code samples in the documentation compile.
 // Method: the TypeScript blocks of all Markdown pages are written as modules to a temporary
-// directory, and compiled with the project's options. A block without imports continues the
-// previous block on its page. API reports (`*.api.md`) are skipped, as they only have declarations.
+// directory, and compiled with the project's options. A block without imports, or without its own
+// `listeners`, continues the previous block on its page. API reports (`*.api.md`) are skipped.
 // The `@example` blocks in the packages' doc comments are compiled in the same way.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
@@ -43,11 +43,17 @@ after(() => {
   fs.rmSync(directory, { recursive: true, force: true });
 });
 
-/** Splits a page's code blocks into modules. Each block with an import starts a new module. */
+/** Returns whether a block needs the declarations of the blocks before it. */
+function isFragment(block: string): boolean {
+  const usesListeners = /^listeners\./m.test(block) && !/ listeners = /.test(block);
+  return usesListeners || !/^import /m.test(block);
+}
+
+/** Splits a page's code blocks into modules. */
 function modulesOf(page: string): string[] {
   const modules: string[] = [];
   for (const [, block = ""] of page.matchAll(BLOCK)) {
-    const isContinuation = modules.length > 0 && !/^import /m.test(block);
+    const isContinuation = modules.length > 0 && isFragment(block);
     modules.push(isContinuation ? `${modules.pop()}\n${block}` : block);
   }
   return modules;

@@ -24,7 +24,8 @@ const serdeDefaults = new Set<string>(Object.keys(registry.serdeConfigs).map(cam
 const pages = {
   broker: [
     "# Broker configuration",
-    "All broker settings, with Kafka's names, types and defaults. Set them in a properties file (`--config`) or with `--set key=value`.",
+    "All broker settings, with Kafka's names and types. [A few defaults differ](../concepts/defaults.md#brokers).",
+    "Set them in a properties file (`--config`) or with `--set key=value`.",
     "*Update mode* shows whether a setting can be updated at runtime, per broker or cluster-wide, or requires a restart.",
     KEY_STATES_NOTE,
     ...brokerConfigGroups.flatMap(({ title, configs }) => [

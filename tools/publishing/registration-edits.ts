@@ -32,7 +32,7 @@ export function registrationEdits(
     line === `## ${nextVersion}` ? line : `## ${nextVersion}\n\n${line}`,
   );
   editLine(
-    "docs/operating/upgrading.md",
+    "docs/internals/formats/versions.md",
     `| ${version} | |`,
     (line) => `${line.replace("| |", `| \`${commit}\` |`)}\n| ${nextVersion} | | None |`,
   );

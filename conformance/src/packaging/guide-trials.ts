@@ -87,6 +87,22 @@ export const trials: Readonly<Record<string, Trial>> = {
     assert.equal(await reader.valuesOf("payments"), "10\nten\n20\nten\n");
   },
 
+  async "deploying-listeners"(reader) {
+    await reader.run(reader.command("printf"));
+    const first = reader.startService();
+    await waitForOutput(first, (text) => text.startsWith("packing"));
+    first.signal("SIGINT");
+    const { code, stdout } = await first.finish();
+    assert.deepEqual({ code, stdout }, { code: 0, stdout: reader.block("text") });
+    await expectOutput(reader.startService(), "packing lamp\nshipped lamp\n");
+
+    await reader.run(reader.block("sh"));
+    assert.equal(
+      await reader.run("naru consume orders --group receipts --max-messages 1"),
+      "piano\n",
+    );
+  },
+
   async "from-java"(reader) {
     reader.save("config/application.yml", `spring.kafka.bootstrap-servers: ${reader.bootstrap}\n`);
     await reader.runProgram();

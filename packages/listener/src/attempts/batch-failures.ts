@@ -25,7 +25,7 @@ export interface BatchFailuresOptions {
 /**
  * Handles the failures of every kind of batch, with one rule: the failure policy sees a record only
  * after it has failed alone or through `batch.fail`. A `Hold` and a serde outage are the
- * exceptions, because they apply to every record. docs/decisions/0075-failed-batches.md has the
+ * exceptions, because they apply to every record. docs/internals/failed-batches.md has the
  * other rules and their reasons.
  */
 export class BatchFailures {

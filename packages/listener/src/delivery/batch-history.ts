@@ -1,5 +1,5 @@
 // A record's history in failed batches, which limits the batches that it may join. Only the members
-// of a `RunningBatch` have one. docs/decisions/0075-failed-batches.md has the reasons.
+// of a `RunningBatch` have one. docs/internals/failed-batches.md has the reasons.
 //
 //   clean --> shared --> suspect --> cleared --> suspect again        any state --> alone
 //     '-------------------^
