@@ -3,6 +3,7 @@ import * as path from "node:path";
 import { networkFaultsMissing, spawnIsolated } from "@naru/harness/network/isolation";
 import { lastLines } from "@naru/harness/processes";
 import type { Benchmark } from "../benchmark.ts";
+import { installKafkaTools } from "../brokers/apache-kafka.ts";
 import { bundleProgram } from "../load/bundle-program.ts";
 import {
   type FaultName,
@@ -33,6 +34,7 @@ export const failoverBenchmark: Benchmark = {
     const missing = await networkFaultsMissing();
     if (missing !== undefined) throw new Error(`The failover benchmark cannot run: ${missing}`);
 
+    await installKafkaTools();
     const program = await bundleProgram("failover");
     const chosen = faultNames.filter((fault) => only.length === 0 || only.includes(fault));
     const spreads = new Spreads();

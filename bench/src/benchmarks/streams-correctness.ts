@@ -1,11 +1,14 @@
 import * as path from "node:path";
 import { Kafka } from "@naru/client";
-import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
-import { javaStreams, QUICK_START } from "@naru/harness/kafka-streams/java-programs";
-import { output } from "@naru/harness/processes";
+import {
+  compileSource,
+  javaStreamsMissing,
+  QUICK_START,
+} from "@naru/harness/kafka-streams/java-programs";
 import { newDirectory } from "@naru/harness/temp-directories";
 import { mergeWalJob } from "../../../packages/streams/src/node/merge-wal.job.ts";
 import { type Benchmark, selectedParts } from "../benchmark.ts";
+import { PEER_VERSION } from "../brokers/apache-kafka.ts";
 import { apacheKafka, startAll } from "../brokers/available-brokers.ts";
 import { bundleProgram } from "../load/bundle-program.ts";
 import { type CommandLine, StreamsApplication } from "../load/streams-application.ts";
@@ -29,7 +32,8 @@ export const streamsCorrectnessBenchmark: Benchmark = {
   about: "Counts after a stop, a backlog, a wrong clock and kills, compared with Kafka Streams",
   parts: [...scenarioNames, ...libraries],
   async run(report, { only }) {
-    const reason = (await apacheKafka.unavailableReason()) ?? (await javaStreams.missing());
+    const reason =
+      (await apacheKafka.unavailableReason()) ?? (await javaStreamsMissing(PEER_VERSION));
     if (reason !== undefined)
       throw new Error(`This benchmark needs Apache Kafka and Kafka Streams: ${reason}`);
 
@@ -88,11 +92,10 @@ function trialOf(scenario: ScenarioName, library: Library, bootstrapServers: str
 
 async function compileJavaProgram(): Promise<CommandLine> {
   const directory = newDirectory("bench-classes");
-  const classpath = `${path.join(cacheDirectory, "kafka-streams", "libs")}/*:${directory}`;
   const source = path.join(import.meta.dirname, "../load/streams-correctness/Correctness.java");
-  await output("javac", ["-cp", classpath, "-d", directory, source]);
+  const main = await compileSource(source, directory, PEER_VERSION);
 
   // A killed JVM leaves its native libraries and performance counters in the temporary directory.
   const temporaryFiles = [`-Djava.io.tmpdir=${directory}`, "-XX:-UsePerfData"];
-  return ["java", ...QUICK_START, ...temporaryFiles, "-cp", classpath, "Correctness"];
+  return ["java", ...QUICK_START, ...temporaryFiles, ...main];
 }

@@ -1,11 +1,12 @@
 import { hash } from "node:crypto";
 import * as timers from "node:timers/promises";
 import { Kafka } from "@naru/client";
-import { compileProgram, javaStreams } from "@naru/harness/kafka-streams/java-programs";
+import { compileProgram, javaStreamsMissing } from "@naru/harness/kafka-streams/java-programs";
 import { RunningProcess } from "@naru/harness/processes";
 import { newDirectory } from "@naru/harness/temp-directories";
 import { mergeWalJob } from "../../../packages/streams/src/node/merge-wal.job.ts";
 import type { Benchmark } from "../benchmark.ts";
+import { PEER_VERSION } from "../brokers/apache-kafka.ts";
 import { naruInPageCache, availableBrokers, startAll } from "../brokers/available-brokers.ts";
 import { bundleProgram } from "../load/bundle-program.ts";
 import { cpuSecondsOf, memoryOf, writtenBytesOf } from "../measure/process-usage.ts";
@@ -33,11 +34,14 @@ function* changelog(): Iterable<{ topic: string; key: string; value: string }> {
 
 async function compare(report: Report, rounds: number): Promise<void> {
   report.line(`\n${ROW_COUNT} rows with 32-byte keys and 150-byte random values.`);
-  const missing = await javaStreams.missing();
+  const missing = await javaStreamsMissing(PEER_VERSION);
   if (missing !== undefined) return report.line(`Not measured: ${missing}.`);
   const commands = {
     naru: [process.execPath, await bundleProgram("streams-state", [mergeWalJob])],
-    java: ["java", ...(await compileProgram("Stateful", newDirectory("bench-classes")))],
+    java: [
+      "java",
+      ...(await compileProgram("Stateful", newDirectory("bench-classes"), PEER_VERSION)),
+    ],
   };
   const cases = Object.entries(commands);
 

@@ -1,7 +1,7 @@
 import {
   apacheKafkaMissing,
   javaArgs,
-  kafkaVersion,
+  newerKafkaVersion,
 } from "@naru/harness/apache-kafka/installation";
 import { randomUuid } from "@naru/harness/apache-kafka/launcher";
 import { prepareKafka } from "@naru/harness/apache-kafka/server";
@@ -9,6 +9,9 @@ import { newDirectory } from "@naru/harness/temp-directories";
 import { output } from "@naru/harness/processes";
 import type { Contestant } from "./measured-broker.ts";
 import { spawnBroker } from "./spawned-broker.ts";
+
+/** The benchmarks compare Naru with the newest release of the broker and its Java libraries. */
+export const PEER_VERSION = newerKafkaVersion;
 
 /** The JVM flags that Kafka's start scripts use. */
 const JVM_FLAGS = [
@@ -28,13 +31,17 @@ const CLUSTER_ID = randomUuid();
 
 /** Downloads Kafka's tools and Java client once. Throws if they are unavailable. */
 export async function installKafkaTools(): Promise<void> {
-  const reason = await apacheKafkaMissing();
+  const reason = await apacheKafkaMissing(PEER_VERSION);
   if (reason !== undefined) throw new Error(`This benchmark needs Apache Kafka's tools. ${reason}`);
 }
 
 /** Returns the `java` arguments that run one of Kafka's tools. */
 export function toolArgs(className: string, args: readonly string[]): string[] {
-  return javaArgs([className, ...args], { heap: TOOL_HEAP, tuning: tuning() });
+  return javaArgs([className, ...args], {
+    heap: TOOL_HEAP,
+    tuning: tuning(),
+    version: PEER_VERSION,
+  });
 }
 
 /** Runs one of Kafka's tools and returns its output. */
@@ -54,10 +61,15 @@ function tuning(): string[] {
 /** A single KRaft node in combined mode (broker and controller). */
 export const apacheKafka: Contestant = {
   name: "Apache Kafka",
-  version: `Apache Kafka ${kafkaVersion}: KRaft, ${SERVER_HEAP}, the flags of its own script; acks=all means page cache`,
-  unavailableReason: apacheKafkaMissing,
+  version: `Apache Kafka ${PEER_VERSION}: KRaft, ${SERVER_HEAP}, the flags of its own script; acks=all means page cache`,
+  unavailableReason: () => apacheKafkaMissing(PEER_VERSION),
   async spawn(options) {
-    const launch = { clusterId: CLUSTER_ID, heap: SERVER_HEAP, tuning: tuning() };
+    const launch = {
+      clusterId: CLUSTER_ID,
+      heap: SERVER_HEAP,
+      tuning: tuning(),
+      version: PEER_VERSION,
+    };
     const { command, args, ...location } = await prepareKafka({ ...options, ...launch });
     return spawnBroker([command, ...args], location);
   },

@@ -3,9 +3,9 @@ import { execFileSync } from "node:child_process";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { kafkaVersion } from "@naru/harness/apache-kafka/installation";
 import { repository } from "@naru/harness/brokers/naru";
 import { newDirectory } from "@naru/harness/temp-directories";
+import { PEER_VERSION } from "../brokers/apache-kafka.ts";
 import { confluentVersion } from "../load/clients/confluent.ts";
 import { peerClientVersions } from "../load/clients/versions.ts";
 import { parallelConsumerVersion } from "../load/parallel/consumers.ts";
@@ -88,7 +88,7 @@ function loadOrCreateResults(provenance: Provenance): Results {
 /** Throws if a run needs Confluent's client and that client is unavailable. */
 function provenanceOf(runs: readonly string[]): Provenance {
   const date = new Date().toISOString().slice(0, 10);
-  const peers = [`Apache Kafka ${kafkaVersion}`, peerClientVersions];
+  const peers = [`Apache Kafka ${PEER_VERSION}`, peerClientVersions];
   const columns = sections.flatMap((each) => (runs.includes(each.run) ? each.columns : []));
   if (columns.some(({ contestant }) => contestant === "confluent")) peers.push(confluentVersion());
   if (runs.includes(parallel.run)) peers.push(parallelConsumerVersion);

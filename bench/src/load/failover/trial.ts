@@ -7,6 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { javaArgs } from "@naru/harness/apache-kafka/installation";
 import { eventually, untilInSync } from "@naru/harness/brokers/mixed-nodes";
 import { NamespacedCluster } from "@naru/harness/network/namespaced-cluster";
+import { PEER_VERSION } from "../../brokers/apache-kafka.ts";
 import { CONTROL } from "../../measure/report.ts";
 import { ClientProcess } from "./client-process.ts";
 import {
@@ -24,7 +25,9 @@ import {
 const POLL_MS = 500;
 
 const [fault = "", steadyMs = "", program = ""] = process.argv.slice(2);
-const javaProgram = javaArgs([path.join(import.meta.dirname, "Failover.java")]);
+const javaProgram = javaArgs([path.join(import.meta.dirname, "Failover.java")], {
+  version: PEER_VERSION,
+});
 const commands: Readonly<Record<string, readonly [string, ...string[]]>> = {
   naru: [process.execPath, program, "naru"],
   [CONTROL]: [process.execPath, program, "naru"],

@@ -1,8 +1,7 @@
 import * as path from "node:path";
-import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
-import { javaStreams } from "@naru/harness/kafka-streams/java-programs";
-import { output } from "@naru/harness/processes";
+import { compileSource, javaStreamsMissing } from "@naru/harness/kafka-streams/java-programs";
 import { newDirectory } from "@naru/harness/temp-directories";
+import { PEER_VERSION } from "../../brokers/apache-kafka.ts";
 import { mergeWalJob } from "../../../../packages/streams/src/node/merge-wal.job.ts";
 import type { Report } from "../../measure/report.ts";
 import { bundleProgram } from "../bundle-program.ts";
@@ -35,18 +34,16 @@ export async function buildPrograms(
 }
 
 async function buildJavaProgram(report: Report): Promise<Program | undefined> {
-  const reason = await javaStreams.missing();
+  const reason = await javaStreamsMissing(PEER_VERSION);
   if (reason !== undefined) {
     report.warn(`Kafka Streams is unavailable: ${reason}.`);
     return undefined;
   }
 
-  const classes = newDirectory("bench-classes");
-  const classpath = `${path.join(cacheDirectory, "kafka-streams", "libs")}/*:${classes}`;
   const source = path.join(import.meta.dirname, "Throughput.java");
-  await output("javac", ["-cp", classpath, "-d", classes, source]);
+  const program = await compileSource(source, newDirectory("bench-classes"), PEER_VERSION);
 
-  const main = [`-Xmx${JAVA_HEAP_MB}M`, "-cp", classpath, "Throughput"];
+  const main = [`-Xmx${JAVA_HEAP_MB}M`, ...program];
   const windows = [WINDOW_MS, JOIN_WITHIN_MS, GRACE_MS].map(String);
   return (trial) => ["java", ...main, JSON.stringify(trial), ...windows];
 }
