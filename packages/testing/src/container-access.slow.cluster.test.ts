@@ -1,5 +1,4 @@
 import assert from "node:assert/strict";
-import { once } from "node:events";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { startTestBroker } from "./start-test-broker.ts";
@@ -18,10 +17,8 @@ test("bootstrapServers omits a listener that advertises a container's address", 
 });
 
 test("the listener for containers has its own address and the same authentication", async () => {
-  const warned = once(process, "warning");
   const security = { users: { app: "secret" } };
   await using broker = await startTestBroker({ containers: "127.0.0.1", security });
-  assert.match(String(await warned), /any container or machine that can reach 127.0.0.1/);
 
   const [own, bootstrapServers] = broker.endpoints.map(({ port }) => `127.0.0.1:${port}`);
   assert.deepEqual(

@@ -1,22 +1,10 @@
 import type { Broker, BrokerOptions } from "@naru/broker";
 import { DOCKER_HOST_NAME, isLoopbackHost } from "@naru/broker/tools";
-import { advise, thisProcess } from "@naru/runtime";
 
 /** Returns the broker settings for the `containers` option. */
 export function containerConfig(containers: boolean | string): BrokerOptions["config"] {
   if (containers === false) return {};
   return { "naru.containers.host": containers === true ? DOCKER_HOST_NAME : containers };
-}
-
-/** Reports once per process who can connect. With a logger, the broker logs that instead. */
-export function warnAboutContainers({ containerBootstrapServers, endpoints }: Broker): void {
-  if (containerBootstrapServers === undefined) return;
-
-  advise(
-    thisProcess,
-    "NARU_CONTAINER_LISTENER",
-    `The test broker accepts any container or machine that can reach ${endpoints.at(-1)!.host}.`,
-  );
 }
 
 /**

@@ -3,7 +3,7 @@ import type { HookedBrokerOptions } from "@naru/broker/tools";
 import { silentLogger } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
 import { checkOptionNames } from "./check-options.ts";
-import { containerConfig, hostListeners, warnAboutContainers } from "./container-access.ts";
+import { containerConfig, hostListeners } from "./container-access.ts";
 import { LinkedClients } from "./linked-clients.ts";
 import { Observer } from "./observer.ts";
 import { FETCH_MAX_WAIT_MS, RequestInterceptor } from "./request-interceptor.ts";
@@ -14,8 +14,9 @@ import { checkKitOptions, TestSession, TIMEOUT_MS } from "./test-session.ts";
 export interface TestBrokerOptions
   extends TestKitOptions, Omit<BrokerOptions, "runtime" | "firstUser" | "configEntries"> {
   /**
-   * Adds a listener at `containerBootstrapServers` that all containers on this machine can reach.
-   * It advertises `host.docker.internal`, or the given name.
+   * Adds a listener at `containerBootstrapServers` that all containers on this machine can reach,
+   * as can any machine with a route to Docker's bridge. It advertises `host.docker.internal`, or
+   * the given name.
    */
   readonly containers?: boolean | string | undefined;
 }
@@ -84,7 +85,6 @@ export async function startTestBroker(options: TestBrokerOptions = {}): Promise<
     testHooks: interceptor,
   };
   const broker = await startBroker(optionsWithHooks);
-  if (brokerOptions.logger === undefined) warnAboutContainers(broker);
 
   const listeners = hostListeners(broker);
   const servers = listeners.map(({ bound }) => bound);
