@@ -146,12 +146,16 @@ test("Retry-After is a number of seconds or a date", async (t) => {
   }
 });
 
-test("useLatestVersion logs a warning and still writes if the latest schema has another record name", async (t) => {
-  const latest = { id: 1, schema: JSON.stringify(record("New", { n: "int" })) };
-  const { registry, warnings } = await mockRegistry(t, {
-    "/subjects/t-value/versions/latest": latest,
+test("useLatestVersion writes a record under another name only if it has that alias", async (t) => {
+  const latest = { id: 1, schema: JSON.stringify(record("Paid", { n: "int" })) };
+  const { registry } = await mockRegistry(t, { "/subjects/t-value/versions/latest": latest });
+  const cancelled = record("Cancelled", { n: "int" });
+  const send = async (schema: object) =>
+    avro(registry, { schema, useLatestVersion: true }).serialize({ n: 1 }, contextOf("t"));
+
+  await assert.rejects(send(cancelled), {
+    code: "INVALID_SCHEMA",
+    message: /Cancelled would be written as Paid.*"aliases": \["Paid"\]/,
   });
-  const serde = avro(registry, { schema: record("Old", { n: "int" }), useLatestVersion: true });
-  assert.deepEqual(await serde.serialize({ n: 1 }, contextOf("t")), one);
-  assert.match(warnings.join(), /Values of Old are written as New/);
+  assert.deepEqual(await send({ ...cancelled, aliases: ["Paid"] }), one);
 });

@@ -1,5 +1,4 @@
 import { parseExact } from "@naru/client/tools";
-import { advise, type Logger } from "@naru/runtime";
 import type { SchemaSource } from "../../client/schema-source.ts";
 import { parseAvro, scanAvro, type AvroParser } from "../../formats/avro/avro-parser.ts";
 import { simpleNameOf, type AvroType } from "../../formats/avro/avro-type.ts";
@@ -24,13 +23,13 @@ export const avroFormat: SerdeFormat = {
       return findDefinition(name) ?? findDefinition(simpleNameOf(name));
     },
   },
-  codec(source, { avroFailOnTrailingData: rejectsTrailingData, logger }) {
+  codec(source, { avroFailOnTrailingData: rejectsTrailingData }) {
     const localType = source && parse(source);
     return {
       encoder(schema) {
         const target = schema === source ? localType! : parse(schema);
         if (localType !== undefined)
-          warnIfRenamed({ target: target.root, localType: localType.root }, logger);
+          checkSameRecord({ target: target.root, localType: localType.root });
         return avroEncoder(target, (localType ?? target).root);
       },
       decoder: (writer) => avroDecoder(writer, { reader: localType?.root, rejectsTrailingData }),
@@ -90,17 +89,14 @@ function avroEncoder({ root, rootName }: AvroParser, localType: AvroType): Encod
   };
 }
 
-function warnIfRenamed(
-  { target, localType }: { target: AvroType; localType: AvroType },
-  logger: Logger,
-): void {
+/** A record with another name may be another event type, even if the fields fit. */
+function checkSameRecord({ target, localType }: { target: AvroType; localType: AvroType }): void {
   if (target.kind !== "record" || localType.kind !== "record") return;
   if (counterpartsOf({ target, localType }).length > 0) return;
-  advise(
-    { logger },
-    "NARU_AVRO_RECORD_RENAMED",
-    `Values of ${localType.name} are written as ${target.name}, which useLatestVersion or useSchemaId selects. ` +
-      "Check the subject, or add an alias if the record was renamed.",
+  throw new TypeError(
+    `values of ${localType.name} would be written as ${target.name}, which useLatestVersion or ` +
+      "useSchemaId selects. Check the subject. If both names mean the same record, add " +
+      `"aliases": ["${target.name}"] to the serde's schema`,
   );
 }
 
