@@ -15,6 +15,8 @@ class OrderDto {}
 interface Method extends Partial<NestListenerOptions> {
   readonly type?: unknown;
   readonly pipe?: PipeTransform;
+  /** The argument of `@Payload` for each parameter. */
+  readonly fields?: readonly (string | undefined)[];
 }
 
 const app = await NestFactory.createApplicationContext({ module: class {} }, { logger: false });
@@ -22,7 +24,7 @@ after(() => app.close());
 
 /** Returns what a method receives for the text of a record. */
 async function received(method: Method, text: string | null = '{"id":1}'): Promise<unknown> {
-  const { type = OrderDto, pipe, ...options } = method;
+  const { type = OrderDto, pipe, fields, ...options } = method;
   class Orders {
     save(order: unknown): unknown {
       return order;
@@ -34,6 +36,10 @@ async function received(method: Method, text: string | null = '{"id":1}'): Promi
     ...(pipe ? [UsePipes(pipe)] : []),
   ];
   Reflect.defineMetadata("design:paramtypes", [type], prototype, "save");
+  if (fields !== undefined) {
+    const payloads = fields.map((data, index) => [`3:${index}`, { index, data, pipes: [] }]);
+    Reflect.defineMetadata("__routeArguments__", Object.fromEntries(payloads), Orders, "save");
+  }
   Reflect.decorate(
     decorators,
     prototype,
@@ -55,6 +61,14 @@ test("a class gets parsed JSON, also with a ValidationPipe or a pattern", async 
   for (const method of [{}, { pipe }, { topics: /t/ }])
     assert.deepEqual(await received(method), { id: 1 });
   assert.equal(await received({}, null), null);
+});
+
+test("a method that takes only fields of the message gets them from parsed JSON", async () => {
+  const pipe = { transform: String };
+
+  assert.equal(await received({ type: Number, fields: ["id", "total"] }), 1);
+  assert.equal(await received({ type: Number, fields: ["id"], pipe }), "1");
+  assert.equal(await received({ type: String, fields: [undefined, "id"] }), '{"id":1}');
 });
 
 test("invalid JSON is rejected without its contents", async () => {

@@ -6,8 +6,17 @@ import { isUserClass, type Parameter } from "./unparsed-messages.ts";
 
 type Handler = (message: unknown, record: unknown) => unknown;
 
+/** Returns whether a method takes a DTO, or only fields, which Nest reads before any pipe runs. */
+export function takesJson(
+  payloads: readonly Parameter[],
+  sharedPipes: readonly unknown[],
+): boolean {
+  const takesFields = payloads.length > 0 && payloads.every(({ data }) => typeof data === "string");
+  return takesFields || payloads.some((each) => takesDto(each, sharedPipes));
+}
+
 /** Returns whether a parameter is a class, and has no pipe that may parse the message itself. */
-export function takesDto(parameter: Parameter, sharedPipes: readonly unknown[]): boolean {
+function takesDto(parameter: Parameter, sharedPipes: readonly unknown[]): boolean {
   const { data, metatype, pipes = [] } = parameter;
   return (
     typeof data !== "string" &&

@@ -36,7 +36,8 @@ export function requireNoGlobals(config: ApplicationConfig): void {
     `KafkaModule cannot start its listeners, because inheritAppConfig is not set and the ` +
       `application has global enhancers: ${globals.join(", ")}. In KafkaModule.forRoot(), set ` +
       "inheritAppConfig: false if they are meant only for HTTP, or inheritAppConfig: true to apply " +
-      "them to Kafka records too. With true, a filter that returns a value commits the failed record.",
+      "them to Kafka records too. With true, a filter or interceptor that turns an error into a " +
+      "value commits the failed record.",
   );
 }
 

@@ -1,17 +1,15 @@
 import { advise } from "@naru/client/parts";
 import "reflect-metadata";
 import type { ExternalContextCreator } from "@nestjs/core";
-import { pipeFailureWarning } from "./dead-letter-pipes.ts";
 import { isDltHandler, listenerDeclaration } from "./decorated-methods.ts";
 import {
   listenerContextCreators,
   type ContextCreators,
   type GlobalEnhancerOptions,
 } from "./global-enhancers.ts";
-import { parsingHandler, takesDto } from "./dto-messages.ts";
+import { parsingHandler, takesJson } from "./dto-messages.ts";
 import { jsonOptions } from "./listener-decorator.ts";
-import { resultOf } from "./observe.ts";
-import { watchSuppressedErrors, type InterceptorsConsumer } from "./suppressed-errors.ts";
+import { resultOf } from "./result-of.ts";
 import { needsParsedMessage, unparsedProblem, type Parameter } from "./unparsed-messages.ts";
 import { restoreMetadata } from "./wrapped-methods.ts";
 
@@ -44,7 +42,7 @@ const paramsFactory = {
   },
 };
 
-/** The members of ExternalContextCreator that are overridden. The two fields are private. */
+/** The members of ExternalContextCreator that are overridden. Its fields are private. */
 interface Creator extends ContextCreators {
   getParamValue(value: unknown, metadata: { type: unknown }, pipes: unknown[]): Promise<unknown>;
   /** Returns a function that writes the method's arguments to `values`. */
@@ -54,7 +52,6 @@ interface Creator extends ContextCreators {
   ): ((values: unknown[], message: unknown, record: unknown) => unknown) | null;
   transformToResult(result: unknown): Promise<unknown>;
   readonly externalErrorProxy: ErrorProxy;
-  readonly interceptorsConsumer: InterceptorsConsumer;
 }
 
 interface ErrorProxy {
@@ -97,7 +94,6 @@ export class HandlerContext {
       getParamValue: async (value: unknown, metadata: { type: unknown }, pipes: unknown[]) =>
         metadata.type === CONTEXT ? value : nest.getParamValue(value, metadata, pipes),
       transformToResult: resultOf,
-      interceptorsConsumer: watchSuppressedErrors(nest.interceptorsConsumer, options),
       externalErrorProxy: rethrowingErrorProxy(nest.externalErrorProxy, options),
     });
   }
@@ -114,14 +110,15 @@ export class HandlerContext {
     const declaration = listenerDeclaration(instance, method);
     const keepsText = declaration !== undefined && jsonOptions.get(declaration) === false;
     const creator = isDltHandler(instance, method)
-      ? this.#withUnparsedWarning(this.#deadLetterCreator(name), { name, remedy: DEAD_LETTER_HINT })
+      ? this.#withUnparsedWarning(this.#deadLetterCreator(), { name, remedy: DEAD_LETTER_HINT })
       : keepsText
         ? this.#creator
         : this.#withUnparsedWarning(this.#creator, { name, remedy: SET_JSON_HINT });
 
-    let isDto = false;
+    let parses = false;
     const createPipesFn: Creator["createPipesFn"] = (pipes, all) => {
-      isDto = all.some((each) => each.type === PAYLOAD && takesDto(each, pipes));
+      const payloads = all.filter(({ type }) => type === PAYLOAD);
+      parses = takesJson(payloads, pipes);
       return (creator as unknown as Creator).createPipesFn(pipes, all);
     };
 
@@ -139,7 +136,7 @@ export class HandlerContext {
       CONTEXT_TYPE,
     );
 
-    return isDto && declaration !== undefined ? parsingHandler(handler, declaration) : handler;
+    return parses && declaration !== undefined ? parsingHandler(handler, declaration) : handler;
   }
 
   /** Warns if the pipes leave a message unparsed for a parameter that needs it parsed. */
@@ -168,24 +165,17 @@ export class HandlerContext {
     return Object.assign(Object.create(base) as ExternalContextCreator, { createPipesFn });
   }
 
-  /** Logs a pipe's error and rethrows it unchanged, because exception filters match on it. */
-  #deadLetterCreator(handlerName: string): ExternalContextCreator {
-    const creator = this.#creator as unknown as Creator;
-    const getParamValue: Creator["getParamValue"] = async (value, metadata, pipes) => {
-      try {
-        return await creator.getParamValue(value, metadata, pipes);
-      } catch (error) {
-        if (pipes.length > 0)
-          advise(
-            this.#options,
-            "NARU_NEST_DLT_PIPE_FAILED",
-            pipeFailureWarning(handlerName, error),
-          );
-        throw error;
-      }
-    };
+  /** Omits class and global pipes, which would reject an invalid record again as a dead letter. */
+  #deadLetterCreator(): ExternalContextCreator {
+    const shared = (this.#creator as unknown as Creator).pipesContextCreator;
+    const pipesContextCreator: unknown = Object.assign(Object.create(shared), {
+      getGlobalMetadata: () => [],
+      reflectClassMetadata: () => [],
+    });
 
-    return Object.assign(Object.create(creator) as ExternalContextCreator, { getParamValue });
+    return Object.assign(Object.create(this.#creator) as ExternalContextCreator, {
+      pipesContextCreator,
+    });
   }
 }
 

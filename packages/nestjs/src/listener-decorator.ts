@@ -9,7 +9,8 @@ import {
 export interface NestListenerOptions extends KafkaListenerOptions {
   /**
    * Whether to parse the messages of each topic name as JSON. By default, they are parsed for a
-   * parameter whose type is a class, unless a pipe other than `ValidationPipe` applies.
+   * parameter whose type is a class, unless a pipe other than `ValidationPipe` applies. They are
+   * also parsed for a method that takes only fields, as in `@Payload("id")`.
    */
   readonly json?: boolean | undefined;
 }

@@ -30,7 +30,7 @@ export class ScopedGlobals {
     );
   }
 
-  /** Makes Nest create the enhancers with a provider, and logs those that do not apply to it. */
+  /** Makes Nest create the enhancers with a provider. Throws if it would skip a guard or pipe. */
   addTo(provider: Provider): void {
     const { inheritAppConfig, logger } = this.#options;
     if (inheritAppConfig !== true) return;
@@ -43,12 +43,18 @@ export class ScopedGlobals {
         continue;
       }
 
-      const message =
-        `The request-scoped global ${enhancer.metatype?.name} does not apply to the listeners of ` +
-        `${String(provider.name)}. To apply it, make that provider request-scoped.`;
+      const name = `request-scoped global ${kind} ${enhancer.metatype?.name}`;
       if (kind === "guard" || kind === "pipe")
-        advise(this.#options, "NARU_NEST_ENHANCER_SKIPPED", message);
-      else logger.info(message);
+        throw new Error(
+          `KafkaModule cannot start the listeners of ${String(provider.name)}, because the ${name} ` +
+            "cannot apply to a singleton. To apply it, make that provider request-scoped. To skip " +
+            "it, set inheritAppConfig: false, and put any other enhancers on the listener's method.",
+        );
+
+      logger.info(
+        `The ${name} does not apply to the listeners of ${String(provider.name)}. To apply it, ` +
+          "make that provider request-scoped.",
+      );
     }
   }
 

@@ -214,14 +214,14 @@ for (const [inheritAppConfig, expected] of [
   });
 }
 
-test("of the request-scoped globals that a singleton skips, only guards and pipes warn", async () => {
-  const globals = [APP_GUARD, APP_INTERCEPTOR, APP_PIPE, APP_FILTER].map((each) =>
-    scoped(each, ForHttp),
-  );
+test("startup fails if a singleton would skip a request-scoped global guard or pipe", async () => {
+  const runWith = (token: string) =>
+    run([ordersWith("listener").Orders, scoped(token, ForHttp)], { inheritAppConfig: true });
 
-  const log = await run([ordersWith("listener").Orders, ...globals], { inheritAppConfig: true });
-
-  assert.deepEqual(log.match(/^INFO|SKIPPED/gm), ["SKIPPED", "INFO", "SKIPPED", "INFO"]);
+  for (const token of [APP_GUARD, APP_PIPE])
+    await assert.rejects(runWith(token), /listeners of Orders.* ForHttp .*inheritAppConfig: false/);
+  for (const token of [APP_INTERCEPTOR, APP_FILTER])
+    assert.match(await runWith(token), /^INFO .* ForHttp does not apply/);
 });
 
 test("a request-scoped global whose constructor fails is named once", async () => {

@@ -1,6 +1,7 @@
 // oxlint-disable typescript/no-extraneous-class -- a Nest module has only metadata
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { serdes, topic } from "@naru/client";
 import { BROKER, withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import {
   DltHandler,
@@ -116,10 +117,11 @@ test("json must be a boolean, and requires topic names", () => {
 });
 
 test("an unparsed message is reported once per method, unless json is false", async () => {
+  const text = topic("t", { value: serdes.string });
   const cases: [Plan, RegExp][] = [
     [{ pipe: String }, /Orders.save received a string .* OrderDto.*json: true/],
     [{ type: Array, pipe: String }, /type Array/],
-    [{ type: Number, field: "id" }, /undefined for @Payload\("id"\)/],
+    [{ field: "id", options: { topics: text } }, /undefined for @Payload\("id"\)/],
     [{ deadType: OrderDto, pipe: () => assert.fail() }, /Orders.dead .* in the @DltHandler/],
   ];
 
@@ -137,7 +139,7 @@ test("a correct method causes no warning", async () => {
     { type: Object },
     { type: Array, options: { batch: true, consumer: { maxPollRecords: 1 } } },
     { pipe: (message) => JSON.parse(message) },
-    { field: "length" },
+    { field: "id" },
     { field: "absent", options: { json: true } },
   ];
 
