@@ -125,6 +125,26 @@ test("start fails with NAMES_SHIFTED if generated store names change, but accept
     await fixture.start(first);
   }));
 
+test("start fails with NAMES_SHIFTED if an unnamed store gets a name, until its changelog is deleted", () =>
+  StreamsFixture.run(1, async (fixture) => {
+    const [unnamed, named] = [new StreamsBuilder(), new StreamsBuilder()];
+    const grouped = unnamed.stream(input).groupByKey();
+    grouped.count();
+    await (await fixture.start(unnamed)).close();
+    named.stream(input).groupByKey().count({ store: "counts" });
+    const changelog = "app-KSTREAM-AGGREGATE-STATE-STORE-0000000001-changelog";
+
+    await assert.rejects(fixture.start(named), {
+      code: "NAMES_SHIFTED",
+      message: new RegExp(`needs app-counts-changelog, but the cluster has ${changelog}`),
+    });
+
+    grouped.count({ store: "appended" });
+    await (await fixture.start(unnamed)).close();
+    await fixture.kafka.admin().deleteTopics([changelog]);
+    await fixture.start(named);
+  }));
+
 test("start waits for members with another assignor to leave, and warns once", () =>
   StreamsFixture.run(1, async (fixture) => {
     const java = fixture.kafka.consumer({

@@ -164,6 +164,26 @@ test("maxTaskIdleMs waits for an empty partition, then proceeds without it", () 
     assert.deepEqual(await fixture.results(), ["k=older", "k=newer"]);
   }));
 
+test("a global table's topic causes a warning only if retention can delete its rows", () =>
+  StreamsFixture.run(1, async (fixture) => {
+    const builder = new StreamsBuilder();
+    const topics = {
+      compacted: { "cleanup.policy": "compact", "retention.ms": "86400000" },
+      unlimited: { "retention.ms": "-1" },
+      sized: { "retention.ms": "-1", "retention.bytes": "1000000000" },
+      expiring: { "cleanup.policy": "compact,delete", "retention.ms": "86400000" },
+    };
+    for (const [name, configs] of Object.entries(topics)) {
+      await fixture.kafka.admin().createTopic({ name, configs });
+      builder.globalTable(topic(name, text));
+    }
+    builder.stream(input).to(output);
+
+    await fixture.start(builder);
+
+    assert.deepEqual(fixture.warnings.join().match(/\w+(?= serves as)/g), ["sized", "expiring"]);
+  }));
+
 test("a source topic that serves as changelog is restored only up to the committed offset", () =>
   StreamsFixture.run(1, async (fixture) => {
     const builder = new StreamsBuilder();
@@ -175,7 +195,6 @@ test("a source topic that serves as changelog is restored only up to the committ
       .mapValues(String)
       .to(output);
     const one = await fixture.start(builder, { topologyOptimization: "all" });
-    assert.match(fixture.warnings.join(), /topic t serves as the changelog .* expected compact/);
     await fixture.send([["a", "1"]]);
     await one.close();
     await fixture.send([

@@ -13,6 +13,8 @@ import { highestCount, partitionCounts } from "./co-partitioning.ts";
 import { TopicFlow } from "./topic-flow.ts";
 import { possibleOwners } from "./topic-owners.ts";
 
+const RETENTION_KEYS = ["retention.ms", "retention.bytes"];
+
 /** One task of the application, on any instance. */
 export interface TaskLayout {
   /** Sub-topology and partition, as in "0_3". */
@@ -176,15 +178,18 @@ export class TopicLayout {
     return { topics, counts };
   }
 
-  /** Throws NAMES_SHIFTED if a generated topic is missing while an unused generated one exists. */
+  /** Throws NAMES_SHIFTED if a missing topic may be the new name of an unused generated one. */
   async #checkShiftedNames(missing: readonly InternalTopic[]): Promise<void> {
     const { applicationId } = this.#host.settings;
-    const missingGenerated = missing.map(({ name }) => name).filter(isGenerated);
-    if (missingGenerated.length === 0) return;
+    const needed = missing
+      .filter(({ name, changelogOf }) => isGenerated(name) || changelogOf !== undefined)
+      .map(({ name }) => name);
+    if (needed.length === 0) return;
 
     const all = (await this.#admin.listTopics()).map(({ name }) => name);
     const unused = all
       .filter((topic) => isGenerated(topic) && !this.internal.some(({ name }) => name === topic))
+      .filter((topic) => needed.some(isGenerated) || topic.endsWith("-changelog"))
       .filter((topic) => possibleOwners(topic, all).includes(applicationId));
     if (unused.length === 0) return;
 
@@ -199,10 +204,10 @@ export class TopicLayout {
     throw new StreamsError(
       "NAMES_SHIFTED",
       "Generated names have shifted, and state would be lost: the topology needs " +
-        `${missingGenerated.join(", ")}, but the cluster has ${orphans.join(", ")}. An operator was ` +
-        "added or removed upstream of an unnamed store. To keep the state, give the store " +
-        'its old name with { store: "..." }. To start over, run \'naru streams reset ' +
-        `${applicationId}'.`,
+        `${needed.join(", ")}, but the cluster has ${orphans.join(", ")}. An unnamed store was ` +
+        "given a name, or an operator was added or removed upstream of it. To keep the state, " +
+        'give the store its old name with { store: "..." }. If the store was removed on purpose, ' +
+        `delete its topics. To start over, run 'naru streams reset ${applicationId}'.`,
     );
   }
 
@@ -215,7 +220,8 @@ export class TopicLayout {
     try {
       for (const { name, entries } of await this.#admin.describeConfigs(resources)) {
         const policy = entries.get("cleanup.policy")?.value;
-        if (policy === "compact") continue;
+        const isUnlimited = RETENTION_KEYS.every((key) => entries.get(key)?.value === "-1");
+        if (policy === "compact" || isUnlimited) continue;
 
         advise(
           { logger },
