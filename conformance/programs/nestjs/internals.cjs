@@ -118,6 +118,23 @@ void test("a class gets parsed JSON, and a scoped factory or lazy module with a 
   await app.close();
 });
 
+void test("listeners whose classes have the same name keep their own parameter types", async () => {
+  const [parsed, text] = [Promise.withResolvers(), Promise.withResolvers()];
+  const [Parsing] = guardedListener("same-name-dto", parsed.resolve);
+  const [Plain] = guardedListener("same-name-text", text.resolve);
+  Reflect.defineMetadata("design:paramtypes", [HttpGuard], Parsing.prototype, "save");
+  Reflect.defineMetadata("design:paramtypes", [String], Plain.prototype, "save");
+  const imports = [KafkaModule.forRoot({ bootstrapServers })];
+  const app = await create({ imports, providers: [Parsing, Plain] });
+
+  for (const topic of ["same-name-dto", "same-name-text"])
+    await app.get(KafkaTemplate).send(topic, { id: 1 });
+  const received = await Promise.all([parsed.promise, text.promise]);
+  await app.close();
+
+  assert.deepEqual(received, [{ id: 1 }, '{"id":1}']);
+});
+
 void test("a second forRoot is rejected", async () => {
   const imports = ["a", "b"].map((clientId) => KafkaModule.forRoot({ bootstrapServers, clientId }));
   await assert.rejects(create({ imports }), /twice/);

@@ -52,6 +52,7 @@ interface Creator extends ContextCreators {
   ): ((values: unknown[], message: unknown, record: unknown) => unknown) | null;
   transformToResult(result: unknown): Promise<unknown>;
   readonly externalErrorProxy: ErrorProxy;
+  readonly handlerMetadataStorage: { readonly constructor: new () => object };
 }
 
 interface ErrorProxy {
@@ -94,6 +95,8 @@ export class HandlerContext {
       getParamValue: async (value: unknown, metadata: { type: unknown }, pipes: unknown[]) =>
         metadata.type === CONTEXT ? value : nest.getParamValue(value, metadata, pipes),
       transformToResult: resultOf,
+      // NestJS 10 and 11 cache parameter types by class name, which two providers can share.
+      handlerMetadataStorage: new nest.handlerMetadataStorage.constructor(),
       externalErrorProxy: rethrowingErrorProxy(nest.externalErrorProxy, options),
     });
   }
