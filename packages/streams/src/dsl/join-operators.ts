@@ -117,6 +117,7 @@ export function joinTable(
     ...resultNode(name, join.kind, [stream.node], options),
     write({ plan, parents }) {
       plan.joined.push([name, table.node.name]);
+      plan.tableJoins.push({ join: name, table: table.node.name });
       plan.addProcessor(
         name,
         parents,

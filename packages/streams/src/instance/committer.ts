@@ -235,7 +235,9 @@ export class Committer {
    * Flushes the tasks that have no backlog, and evicts entries until the cache is within its limit.
    */
   async maintainCaches(tasks: readonly RunningTask[]): Promise<void> {
-    const idle = tasks.filter(({ hasBacklog, task }) => !hasBacklog && task.pipeline.acceptsInput);
+    const idle = tasks.filter(
+      ({ isOutOfInput, task }) => isOutOfInput && task.pipeline.acceptsInput,
+    );
     for (const task of idle.filter(({ hasDirtyCache }) => hasDirtyCache)) {
       const expectsMore = task.readsRepartition && idle.length < tasks.length;
       if (expectsMore && this.#nowMs < task.lastFlushMs + BUSY_FLUSH_INTERVAL_MS) continue;
@@ -269,7 +271,7 @@ export class Committer {
     // The horizons of downstream tasks, on any instance, wait for the commit of a writer.
     for (const running of tasks)
       running.hasIdleFlush ||=
-        running.horizons.isWriter && !running.hasBacklog && running.needsCommit;
+        running.horizons.isWriter && running.isOutOfInput && running.needsCommit;
   }
 
   /** Flushes a task's caches. `awaitsCalls` also completes the records that are in flight. */
@@ -317,7 +319,7 @@ function canCommitEarly(running: RunningTask): boolean {
   const { pipeline, stores } = running.task;
   if (stores.some(({ options }) => options.spec.logging === false)) return false;
   if (pipeline.hasStateAhead && (running.hasDirtyCache || !pipeline.isIdle)) return false;
-  return running.needsCommit && (running.hasIdleFlush || !running.hasBacklog);
+  return running.needsCommit && (running.hasIdleFlush || running.isOutOfInput);
 }
 
 function holdsFullReadAhead(running: RunningTask): boolean {

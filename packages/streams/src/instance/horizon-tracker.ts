@@ -7,9 +7,9 @@
  *        │ the local task processes up to its end offset
  *   horizon             advances to the noted time
  *
- * Rounds run only while a horizon holds back stream time, and cover only the partitions upstream of
- * such tasks. A round never waits long for an offset, because later rounds and commits use its
- * snapshots too.
+ * Rounds run only while a horizon holds back stream time or a join waits for its table, and cover
+ * only the partitions upstream of such tasks. A round never waits long for an offset, because later
+ * rounds and commits use its snapshots too.
  */
 import type { OffsetToCommit, TopicPartition } from "@naru/client";
 import { clusterBehind, OutageLog, tryListLogEnds } from "@naru/client/parts";
@@ -20,6 +20,7 @@ import { HorizonWarnings } from "./horizon-warnings.ts";
 import { combinedProgress, withBacklogTime, type Progress } from "./input-progress.ts";
 import type { InstanceParts } from "./instance-parts.ts";
 import type { LocalTasks } from "./local-tasks.ts";
+import { RELAXED_INTERVAL_MS } from "./running-horizons.ts";
 import type { RunningTask } from "./running-task.ts";
 import { readWriterMarks } from "./writer-marks.ts";
 
@@ -64,7 +65,7 @@ export class HorizonTracker {
   /** Schedules a round, if one of these tasks needs it sooner than the scheduled one. */
   schedule(tasks: readonly RunningTask[]): void {
     if (this.#isInRound || this.#options.signal.aborted) return;
-    const dueInMs = Math.min(...tasks.map(({ horizons }) => horizons.roundDueInMs));
+    const dueInMs = Math.min(...tasks.map(({ roundDueInMs }) => roundDueInMs));
     if (dueInMs === Infinity) return;
 
     const { clock } = this.#parts.kafka.runtime;
@@ -87,8 +88,8 @@ export class HorizonTracker {
     this.#next = undefined;
     this.#isInRound = true;
     try {
-      if (local.running.some(({ horizons }) => horizons.roundDueInMs <= 0)) {
-        await this.#runRound(local.running.filter(({ horizons }) => horizons.needsRounds));
+      if (local.running.some(({ roundDueInMs }) => roundDueInMs <= 0)) {
+        await this.#runRound(local.running.filter(needsRounds));
         this.#outages.recovered(SUBJECT);
       }
     } catch (error) {
@@ -191,4 +192,9 @@ export class HorizonTracker {
         return new Map(writers.map((task) => [task, task.partitions.map(commitOf)]));
     }
   }
+}
+
+/** Returns whether a round that another task needs should include this task. */
+function needsRounds({ roundDueInMs }: RunningTask): boolean {
+  return roundDueInMs <= RELAXED_INTERVAL_MS;
 }

@@ -13,7 +13,7 @@ interface Wait {
   readonly details: string;
 }
 
-/** Logs what holds back a horizon without making progress. */
+/** Logs what holds back a horizon or a join without making progress. */
 export class HorizonWarnings {
   readonly #parts: InstanceParts;
   /** The position at which each task was last found waiting, and since when. */
@@ -27,8 +27,8 @@ export class HorizonWarnings {
 
   check(tasks: readonly RunningTask[]): void {
     for (const task of tasks) {
-      if (task.horizons.roundDueInMs > 0 || task.horizons.delayMs === undefined) continue;
-      this.#checkStall(task);
+      const isHeldBack = task.horizons.roundDueInMs <= 0 && task.horizons.delayMs !== undefined;
+      if (isHeldBack || task.tableWait.awaited !== undefined) this.#checkStall(task);
     }
   }
 
@@ -43,13 +43,15 @@ export class HorizonWarnings {
     if (nowMs < sinceMs + host.settings.commitIntervalMs + STALL_MS) return;
     if (this.#logged.get(wait.partition) === wait.details) return;
     this.#logged.set(wait.partition, wait.details);
-    host.logger.warn(`streams: stream time is waiting for ${wait.partition}. ${wait.details}`);
+    const subject = task.tableWait.awaited === undefined ? "stream time" : "a join with a table";
+    host.logger.warn(`streams: ${subject} is waiting for ${wait.partition}. ${wait.details}`);
   }
 }
 
-function describeWait({ horizons }: RunningTask): Wait {
+function describeWait({ horizons, tableWait }: RunningTask): Wait {
   const { holdCause, progress } = horizons;
-  if (holdCause?.isOverdue === true) {
+  const { awaited } = tableWait;
+  if (awaited === undefined && holdCause?.isOverdue === true) {
     const partition = partitionName(horizons.limitingPartition);
     return {
       partition,
@@ -60,7 +62,7 @@ function describeWait({ horizons }: RunningTask): Wait {
     };
   }
 
-  const { time, slowest } = progress;
+  const { time, slowest } = awaited ?? progress;
   return {
     partition: partitionName(slowest),
     position: `${time} ${partitionName(slowest)} ${slowest.offset}`,

@@ -9,7 +9,7 @@ import type { InstanceParts } from "./instance-parts.ts";
 import { setHolds, setReachedTime } from "./writer-marks.ts";
 
 /** The interval of rounds that only late records and retention depend on. */
-const RELAXED_INTERVAL_MS = 5_000;
+export const RELAXED_INTERVAL_MS = 5_000;
 
 /** How far a task has processed one of its partitions. */
 export interface InputPosition extends TopicPartition {
@@ -81,14 +81,9 @@ export class RunningHorizons {
     return delays.length === 0 ? undefined : Math.max(...delays);
   }
 
-  /** Returns the time until the task needs a round of the tracker, or Infinity. */
+  /** Returns the time until a horizon needs a round of the tracker, or Infinity. */
   get roundDueInMs(): number {
     return Math.min(...this.#task.horizons.all.map((each) => this.#roundDueInMs(each)));
-  }
-
-  /** Whether a round that another task needs should include this task. */
-  get needsRounds(): boolean {
-    return this.roundDueInMs <= RELAXED_INTERVAL_MS;
   }
 
   /** Whether the task has reached an end offset since its last advance. */

@@ -9,6 +9,7 @@ import type { InstanceParts } from "./instance-parts.ts";
 import { tasksLostError } from "./record-collector.ts";
 import { Retries } from "./retries.ts";
 import { RunningHorizons } from "./running-horizons.ts";
+import { TableWait } from "./table-wait.ts";
 
 /** A task whose stores are restored, and the offsets at which it resumes. */
 export interface RestoredTask extends TaskOptions {
@@ -27,6 +28,7 @@ interface Input extends TopicPartition {
 export class RunningTask {
   readonly task: Task;
   readonly horizons: RunningHorizons;
+  readonly tableWait: TableWait<Input>;
   readonly readsRepartition: boolean;
   /** When its caches were last flushed, on the monotonic clock. */
   lastFlushMs = -Infinity;
@@ -63,7 +65,21 @@ export class RunningTask {
         reachedTime: () => input.queue.reachedTime({ hasMore: consumer.currentLag(input) !== 0 }),
       })),
     );
+    this.tableWait = new TableWait({
+      task: this.task,
+      inputs: this.#inputs,
+      tablesOf: (topic) =>
+        parts.host.settings.maxTaskIdleMs < 0 ? [] : parts.layout.flow.tablesOf(topic),
+      progressOf: (input) => parts.inputProgress.at(input, this.#processedOffset(input) ?? 0),
+      endOffsetOf: (input) => (consumer.position(input) ?? 0) + (consumer.currentLag(input) ?? 0),
+      nowMs: parts.host.nowMs,
+    });
     consumer.resume(...this.#inputs);
+  }
+
+  /** Returns the time until the task needs a round of the horizon tracker, or Infinity. */
+  get roundDueInMs(): number {
+    return this.tableWait.awaited === undefined ? this.horizons.roundDueInMs : 0;
   }
 
   get hasQueued(): boolean {
@@ -75,6 +91,11 @@ export class RunningTask {
     return this.#inputs.some(
       (input) => input.queue.size > 0 || (this.#consumer.currentLag(input) ?? 0) > 0,
     );
+  }
+
+  /** Whether the task has no records to process, or none before a table has caught up. */
+  get isOutOfInput(): boolean {
+    return !this.hasBacklog || this.tableWait.awaited !== undefined;
   }
 
   /** Returns the unprocessed records of each input that has been fetched at least once. */
@@ -163,7 +184,7 @@ export class RunningTask {
     do {
       if (!pipeline.step()) {
         this.#hasPunctuated = false;
-        const queue = hasInput ? task.process() : undefined;
+        const queue = hasInput && this.tableWait.awaited === undefined ? task.process() : undefined;
         if (queue === undefined) break;
         if (queue.size === 0) hasInput = this.#mayProcess();
       }

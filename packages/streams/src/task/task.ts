@@ -70,6 +70,11 @@ export class Task {
     host.metrics["task-created-total"] += 1;
   }
 
+  /** The queue whose first record is processed next. */
+  get nextQueue(): RecordQueue | undefined {
+    return this.#readyQueues.peek();
+  }
+
   add(topic: string, records: readonly InputRecord[]): void {
     const queue = this.queues.get(topic)!;
     queue.add(records);

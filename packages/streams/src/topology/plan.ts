@@ -72,6 +72,8 @@ export class Plan {
   readonly restoredFrom = new Map<string, SourceNode>();
   /** The names of joined nodes. Their upstream topics must be co-partitioned. */
   readonly joined: (readonly string[])[] = [];
+  /** The node of each stream-table join, and that of its table. */
+  readonly tableJoins: { readonly join: string; readonly table: string }[] = [];
   /** The names of nodes that call each other, and so must run in the same stage of a task. */
   readonly sharedStages: (readonly string[])[] = [];
   readonly embeddedSerdes: EmbeddedSerde[] = [];
