@@ -65,7 +65,6 @@ export const expectations: Readonly<Record<string, Expectation>> = {
     checkConclusion: (output) => assertRising(figures(output, "batches per second").reverse()),
   },
   "--partitioner uniformSticky": {
-    warning: /\[NARU_KEYS_IGNORED\]/,
     // A record takes one more byte if its timestamp is 64 ms or more after its batch's.
     shapeOf: (output) => withoutPartitions(output).replace(/9\d %/, "%"),
     checkConclusion: (output) => assert.equal(new Set(output.match(/partition \d/g)).size, 2),

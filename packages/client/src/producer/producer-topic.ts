@@ -16,8 +16,6 @@ export interface ProducerTopicOptions {
   readonly health: Pick<BrokerHealth, "unlistedBrokers">;
   readonly clock: Clock;
   readonly random: Random;
-  /** Called for each keyed record whose key does not determine its partition. */
-  readonly onKeyIgnored: () => void;
 }
 
 /** A producer's state for one topic: its partitioner and its partition queues. */
@@ -78,7 +76,6 @@ export class ProducerTopic implements PartitionerTopic {
     if (record.partition === -1) {
       record.partition = this.#partitioner.partition(record, this);
       record.isPlaced = true;
-      if (this.#partitioner.ignoresKeys && record.key !== null) this.#options.onKeyIgnored();
     }
     const { partition } = record;
     if (partition < 0 || partition >= this.numPartitions) {

@@ -1,5 +1,4 @@
 import { isRetriable, ProtocolError, TimeoutError } from "@naru/protocol";
-import { advise, type WarningOwner } from "@naru/runtime";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { LeaderAvailability } from "./leader-availability.ts";
 import type { ProducerSettings } from "./producer-options.ts";
@@ -21,11 +20,9 @@ export interface ProducerTopicsOptions {
 export class ProducerTopics {
   readonly #options: ProducerTopicsOptions;
   readonly #topics = new Map<string, ProducerTopic>();
-  readonly #warnings: WarningOwner;
 
   constructor(options: ProducerTopicsOptions) {
     this.#options = options;
-    this.#warnings = { logger: options.cluster.logger };
   }
 
   get names(): Iterable<string> {
@@ -110,23 +107,10 @@ export class ProducerTopics {
     const view = metadata.topic(name);
     if (view === undefined || view.partitions.length === 0) return undefined;
 
-    const onKeyIgnored = (): void => this.#warnOfIgnoredKeys(name);
     const { clock, random } = runtime;
-    const options = { ...this.#options, health, clock, random, onKeyIgnored };
+    const options = { ...this.#options, health, clock, random };
     const topic = new ProducerTopic(view, options);
     this.#topics.set(name, topic);
     return topic;
-  }
-
-  #warnOfIgnoredKeys(topic: string): void {
-    if (this.#options.settings.partitionerIgnoreKeys) return;
-
-    advise(
-      this.#warnings,
-      "NARU_KEYS_IGNORED",
-      `producer: topic ${topic}: the configured partitioner.class ignores keys, so ` +
-        "records with the same key can be consumed out of order. Use the default partitioner to " +
-        "keep their order, or set partitioner.ignore.keys=true to disable this warning.",
-    );
   }
 }

@@ -20,8 +20,6 @@ export interface PartitionerTopic {
 
 /** Chooses the partitions for one topic's records. `partition` is called once per record. */
 export interface Partitioner {
-  /** True for a built-in partitioner that never uses keys. */
-  readonly ignoresKeys?: boolean;
   partition(record: OutgoingRecord, topic: PartitionerTopic): number;
   /** Reports the bytes appended for a record whose partition this partitioner chose. */
   produced?(bytes: number): void;

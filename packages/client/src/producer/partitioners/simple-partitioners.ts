@@ -4,7 +4,6 @@ import { randomPartition, type Partitioner, type PartitionerTopic } from "./part
 
 /** Cycles through the available partitions, one record each. Keys are ignored. */
 export class RoundRobinPartitioner implements Partitioner {
-  readonly ignoresKeys = true;
   readonly #random: Random;
   #count: number | undefined;
 
@@ -24,7 +23,6 @@ export class RoundRobinPartitioner implements Partitioner {
 
 /** Chooses a random partition for each record, and draws once more if it has no leader. */
 export class RandomPartitioner implements Partitioner {
-  readonly ignoresKeys = true;
   readonly #random: Random;
 
   constructor(random: Random) {

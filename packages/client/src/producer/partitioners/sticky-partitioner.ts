@@ -10,16 +10,16 @@ import { randomPartition, type Partitioner, type PartitionerTopic } from "./part
  */
 export class StickyPartitioner implements Partitioner {
   readonly #random: Random;
-  readonly ignoresKeys: boolean;
+  readonly #ignoresKeys: boolean;
   #sticky: number | undefined;
 
   constructor(random: Random, { ignoresKeys }: { readonly ignoresKeys: boolean }) {
     this.#random = random;
-    this.ignoresKeys = ignoresKeys;
+    this.#ignoresKeys = ignoresKeys;
   }
 
   partition(record: OutgoingRecord, topic: PartitionerTopic): number {
-    if (record.key !== null && !this.ignoresKeys) {
+    if (record.key !== null && !this.#ignoresKeys) {
       const partition = keyHash(record.key) % topic.numPartitions;
       if (partition === this.#sticky && topic.beginsBatch(partition, record))
         this.#switchPartition(topic);
