@@ -6,7 +6,6 @@ import type { HandlerFor, ListenerOptions, ListenerTopics } from "./listener-opt
 import type { ListenerState } from "./listener-state.ts";
 import { Listener } from "./listener.ts";
 import { checkKafka } from "./settings/check-kafka.ts";
-import { adviseOnDefaultConcurrency } from "./settings/concurrency-advice.ts";
 import type { Ordering } from "./ordering-key.ts";
 import { resolveListenerSettings } from "./settings/read-listener.ts";
 import { springListenerOptions } from "./settings/spring-listener.ts";
@@ -66,9 +65,6 @@ export class KafkaListeners implements AsyncDisposable {
       common: this.#springOptions,
       others: Array.from(this.#listeners.values(), (each) => each.settings),
     });
-
-    if ((options.concurrency ?? this.#springOptions.concurrency) === undefined)
-      adviseOnDefaultConcurrency(this.#kafka, settings);
 
     if (settings.transactional === true) markTransactional(this.#kafka);
 
