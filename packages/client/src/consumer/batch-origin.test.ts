@@ -5,7 +5,6 @@ import { originOf } from "./batch-origin.ts";
 test("a batch commits with the current generation, or with its own once the member is fenced", () => {
   const membership = {
     metadata: { memberId: "m", generationId: 3 },
-    metadataForExternalCommit: () => membership.metadata,
   };
   const origin = originOf({} as never, membership as never, {} as never);
 

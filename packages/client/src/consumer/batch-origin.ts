@@ -16,7 +16,7 @@ export function originOf(
     enableAutoCommit,
     isOwned: () => !partition.isGone && !partition.isRecreated,
     groupMetadata: () => {
-      const member = membership.metadataForExternalCommit();
+      const member = membership.metadata;
       // A fenced member has no generation before its partitions are reported lost. The coordinator
       // would accept its offsets as an administrative commit.
       return member.generationId < 0 ? memberAtDelivery : member;

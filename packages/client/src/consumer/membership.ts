@@ -48,7 +48,7 @@ export class Membership implements PartitionOwner {
   readonly reader: AssignmentReader;
   readonly commits: OffsetCommits;
   readonly lease: Lease;
-  readonly startingOffsets: StartingOffsets;
+  readonly #startingOffsets: StartingOffsets;
   readonly #options: MembershipOptions;
   readonly #member: GroupMember;
   readonly #pollTimer: PollTimer;
@@ -85,9 +85,9 @@ export class Membership implements PartitionOwner {
       onRecreated: () => void this.#replaceRecreated(),
       onRetry: () => {
         this.#retryInitialization();
-        if (this.#hasPolled) this.startingOffsets.commit();
+        if (this.#hasPolled) this.#startingOffsets.commit();
       },
-      onStartByTime: (partition) => this.startingOffsets.add(partition),
+      onStartByTime: (partition) => this.#startingOffsets.add(partition),
       committed: (partitions) => this.committed(partitions),
     });
     this.lease = this.reader.lease;
@@ -100,7 +100,7 @@ export class Membership implements PartitionOwner {
       assignment: this.reader.assignment,
     });
     const { reader, commits } = this;
-    this.startingOffsets = new StartingOffsets({ cluster, settings, reader, commits });
+    this.#startingOffsets = new StartingOffsets({ cluster, settings, reader, commits });
     this.#pollTimer = new PollTimer({
       clock: cluster.runtime.clock,
       maxPollIntervalMs: settings.maxPollIntervalMs,
@@ -117,12 +117,6 @@ export class Membership implements PartitionOwner {
   get isAssigned(): boolean {
     if (this.#unsubscribed !== undefined) return false;
     return this.#isAssigned && !this.#isBusy && this.#uninitialized.length === 0;
-  }
-
-  /** Returns the group metadata to an application that commits offsets in a transaction. */
-  metadataForExternalCommit(): GroupMetadata {
-    this.startingOffsets.hasExternalCommits = true;
-    return this.metadata;
   }
 
   get hasPolled(): boolean {
@@ -160,7 +154,6 @@ export class Membership implements PartitionOwner {
     this.reader.addedPartitions.retain((topic) => this.#topicNames.includes(topic));
     this.#topicNames = subscription.kind === "topics" ? subscription.topics : [];
     this.reader.recreatedTopics.retain((topic) => this.#topicNames.includes(topic));
-    this.startingOffsets.retain(this.#topicNames);
     if (this.#member.subscribe(subscription)) this.#isAssigned = false;
 
     // Wakes a loop that has been waiting since before `unsubscribe`, so that it joins.
@@ -210,7 +203,6 @@ export class Membership implements PartitionOwner {
 
   async #unsubscribe({ isAssignedManually }: { isAssignedManually: boolean }): Promise<void> {
     const { assignment } = this.reader;
-    this.startingOffsets.retain([]);
     for (const partition of assignment.partitions) partition.isRevoked = true;
 
     await this.#member.leave({ timeoutMs: LEAVE_TIMEOUT_MS, reason: "the consumer unsubscribed" });
@@ -236,7 +228,7 @@ export class Membership implements PartitionOwner {
     if (this.#leavePromise !== undefined) return;
     this.#hasPolled = true;
     this.#pollTimer.recordPoll();
-    this.startingOffsets.commit();
+    this.#startingOffsets.commit();
 
     const { updates } = this.#options.cluster;
     // Refresh the metadata, so that a poll after a fatal error shows whether the error persists.
@@ -373,21 +365,13 @@ export class Membership implements PartitionOwner {
     await this.commits.autoCommitBeforeRevoke(revoked);
     await this.commits.restartRecreated();
     if ((this.#leavePromise ?? this.#unsubscribed) !== undefined) this.commits.abandon(revoked);
-    this.#relinquish(partitions);
+    this.reader.assignment.remove(partitions);
   }
 
   async #lose(partitions: readonly TopicPartition[]): Promise<void> {
     this.commits.abandon(partitions);
-    this.#relinquish(partitions);
+    this.reader.assignment.remove(partitions);
     await this.#runCallback("onPartitionsLost", partitions);
-  }
-
-  #relinquish(partitions: readonly TopicPartition[]): void {
-    const { assignment } = this.reader;
-    const assigned = partitions.flatMap((each) => assignment.find(each) ?? []);
-    // An application that closes, such as a live tail, may not need the other records.
-    if (this.#leavePromise === undefined) this.startingOffsets.warnIfSkipped(assigned);
-    assignment.remove(partitions);
   }
 
   membershipFailed(error: Error): void {
@@ -450,7 +434,7 @@ export class Membership implements PartitionOwner {
     const partitions = [...this.reader.assignment.partitions];
     this.#isAssigned = false;
     this.commits.abandon(partitions);
-    this.#relinquish(partitions);
+    this.reader.assignment.remove(partitions);
     this.reader.assignment.unprocessed.rewind();
     this.#isStarted = false;
     this.#isLeavingAfterTimeout = true;

@@ -169,7 +169,6 @@ export class OffsetCommits {
       const assigned = this.#options.assignment.find(each);
       if (assigned === undefined) continue;
       assigned.commitFloor = each.offset;
-      assigned.isStartUncommitted = false;
       this.#provisional.delete(assigned);
     }
 
