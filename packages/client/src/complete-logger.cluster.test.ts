@@ -5,16 +5,9 @@ import { Kafka } from "./kafka.ts";
 const loggerOf = (logger: unknown) =>
   new Kafka({ bootstrapServers: "localhost:1", logger: logger as never }).logger;
 
-test("a logger without methods is reported, and its warnings are written to stderr", (t) => {
-  const write = t.mock.method(process.stderr, "write", () => true);
-
-  for (const logger of [false, () => {}]) {
-    write.mock.resetCalls();
-    loggerOf(logger).warn("an outage");
-
-    const text = write.mock.calls.map((call) => call.arguments[0]).join("");
-    assert.match(text, /logger has no warn method.*\n.*an outage/);
-  }
+test("a logger without a warn method is rejected", () => {
+  for (const logger of [false, () => {}, { error() {} }])
+    assert.throws(() => loggerOf(logger), /logger has no warn method/);
 });
 
 test("a logger keeps the methods that it has", () => {
