@@ -348,9 +348,7 @@ export class Listener {
     const { batch, orderingKey, topics } = this.settings;
     const options = { handler, topics: topics.serdes };
     const hasPartition = hasPartitionBatches(this.settings);
-    const call = batch
-      ? createBatchCall({ ...options, hasPartition }, this.#logger)
-      : createHandlerCall(options);
+    const call = batch ? createBatchCall({ ...options, hasPartition }) : createHandlerCall(options);
 
     return orderingKey === undefined ? call : withOrderingKeyErrors(call);
   }

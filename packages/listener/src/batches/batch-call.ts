@@ -1,5 +1,4 @@
 import type { Topic } from "@naru/client";
-import { advise, type Logger, type WarningOwner } from "@naru/runtime";
 import type { FailedRecord, RecordsCall } from "../attempts/failed-records.ts";
 import { HandledRecord } from "../attempts/handled-record.ts";
 import { serdeFailure, type HandlerCallOptions } from "../attempts/handler-call.ts";
@@ -12,7 +11,7 @@ import {
   type RawRecord,
 } from "../delivery/delivery.ts";
 import type { Work } from "../delivery/running-batch.ts";
-import { holdDelayOf, isHold, isSerdeUnavailable, throwIfFailure } from "../hold-and-reject.ts";
+import { holdDelayOf, isSerdeUnavailable, throwIfFailure } from "../hold-and-reject.ts";
 import type { TopicBatch } from "../listener-batch.ts";
 import { HandledBatch } from "./handled-batch.ts";
 
@@ -42,9 +41,8 @@ interface BatchContents {
  * records that the handler marked as failed and the records that could not be deserialized, which
  * are not passed to the handler. It rethrows the handler's error.
  */
-export function createBatchCall(options: BatchCallOptions, logger: Logger): RecordsCall {
+export function createBatchCall(options: BatchCallOptions): RecordsCall {
   const handler = options.handler as unknown as AnyBatchHandler;
-  const warnings = { logger };
 
   return async (work) => {
     const { transaction } = work;
@@ -59,7 +57,7 @@ export function createBatchCall(options: BatchCallOptions, logger: Logger): Reco
     transaction?.attachTo(batch);
     if (messages.length > 0) throwIfFailure(await handler(messages, batch));
     batch.end();
-    if (batch.hasAmbiguousFailures) failAll(batch, warnings);
+    if (batch.hasAmbiguousFailures) failAll(batch);
 
     const failures = Array.from(
       batch.failures,
@@ -75,18 +73,20 @@ export function createBatchCall(options: BatchCallOptions, logger: Logger): Reco
   };
 }
 
-/** Throws one of the handler's errors. A `Hold` takes precedence over the others. */
-function failAll({ topic, failures }: HandledBatch, warnings: WarningOwner): never {
-  advise(
-    warnings,
-    "NARU_BATCH_MODIFIED",
-    `listener: a whole batch of ${topic} failed, because the handler modified messages or ` +
-      "batch.records in place, which makes the index of batch.fail ambiguous. Modify a " +
-      "copy, and pass the original index.",
-  );
-
+/**
+ * Fails the batch without blaming a record, so that it is split until the index is unambiguous.
+ * A `Hold` with a delay uses no attempt, and applies to the whole batch.
+ */
+function failAll({ failures }: HandledBatch): never {
   const errors = [...failures.values()];
-  throw errors.find(isHold) ?? errors[0];
+  const hold = errors.find((each) => holdDelayOf(each) !== undefined);
+  if (hold !== undefined) throw hold as Error;
+
+  throw new TypeError(
+    "batch.fail: the index is ambiguous, because the handler modified messages or batch.records " +
+      "in place. Modify a copy, and pass the original index.",
+    { cause: errors[0] },
+  );
 }
 
 function readAsText(work: Work): BatchContents {
