@@ -1,6 +1,6 @@
 import type { Kafka } from "@naru/client";
-import { OutageLog } from "@naru/client/parts";
-import { advise, messageOf } from "@naru/runtime";
+import { isRetriable, OutageLog } from "@naru/client/parts";
+import { advise, isErrorNamed, messageOf } from "@naru/runtime";
 import type { Call } from "../attempts/attempts.ts";
 import { Reject } from "../hold-and-reject.ts";
 import { deliveryCountOf } from "../listener-record.ts";
@@ -45,6 +45,8 @@ export class GroupLimits {
       );
       this.#outages.recovered(subject);
     } catch (error) {
+      // The client reports an outage, and the next refresh reads the limit.
+      if (isRetriable(error) || isErrorNamed(error, "TimeoutError")) return;
       if (!this.#outages.isNew(subject, error)) return;
       advise(
         { logger },
