@@ -145,9 +145,11 @@ export class RetryContainers {
     if (this.#uncommittedGroups.length > 0) {
       const { kafka } = this.#options.container;
       await started;
-      await Promise.all(
-        this.#uncommittedGroups.map((each) => awaitPositions(kafka, each, isStopped)),
-      );
+      const waits = this.#uncommittedGroups.map((group) => {
+        const own = containers.find(({ groupId }) => groupId === group.groupId)!;
+        return awaitPositions(kafka, group, { isStopped, member: () => own.groupMetadata() });
+      });
+      await Promise.all(waits);
       if (isStopped()) return;
     }
 

@@ -1,4 +1,4 @@
-import type { TopicPartition } from "@naru/client";
+import type { GroupMetadata, TopicPartition } from "@naru/client";
 import type { Lease } from "@naru/client/parts";
 import { recordsOf, type Delivery } from "../delivery/delivery.ts";
 import type { ListenerLoad, PartitionLag, StoppedPartition } from "../listener-state.ts";
@@ -19,7 +19,7 @@ export type PartitionState = Pick<
 /** The source of a listener's records: a consumer group or a share group. */
 export interface Container extends Omit<
   ListenerContainer,
-  "copyPausesOf" | "lease" | "workers" | "hasLostSession"
+  "copyPausesOf" | "lease" | "workers" | "hasLostSession" | "groupId" | "groupMetadata"
 > {
   readonly workers: Iterable<PartitionState>;
   readonly hasLostSession?: boolean;
@@ -137,6 +137,16 @@ export class ListenerContainer {
   /** The error that closed the consumer, until the container is restarted. */
   get failure(): Error | undefined {
     return this.#consumer?.failure;
+  }
+
+  get groupId(): string | null | undefined {
+    return this.#options.consumer.groupId;
+  }
+
+  /** Returns the membership of the started container. Throws the error that has closed it. */
+  groupMetadata(): GroupMetadata {
+    if (this.failure !== undefined) throw this.failure;
+    return this.#consumer!.groupMetadata();
   }
 
   get lease(): Lease | undefined {

@@ -5,6 +5,7 @@ import { errorWithCode, ListenerScene } from "../listener-scene.fixture.ts";
 import { awaitPositions, commitPositions } from "./commit-positions.ts";
 
 const group = { groupId: "g", topics: new Map(Object.entries({ a: 2, b: 1 })) };
+const member = () => ({ groupId: "g", memberId: "m", generationId: 1, groupInstanceId: null });
 const nameOf = ({ topic, partition }: TopicPartition): string => `${topic}-${partition}`;
 
 /** Each log starts at 3, has its last stable offset at 8, and ends at 9. */
@@ -63,19 +64,19 @@ test("commitPositions returns false if the group has members, and throws any oth
 test("awaitPositions returns when every partition has a committed offset, or when it is stopped", () =>
   ListenerScene.run(async (scene) => {
     const { state, kafka } = setUp(scene, { "a-0": 0, "a-1": 5 });
-    await awaitPositions(kafka, group, () => state.calls.length === 2);
+    await awaitPositions(kafka, group, { member, isStopped: () => state.calls.length === 2 });
     assert.equal(scene.clock.monotonicMs(), 1_200);
     scene.clock.schedule(250, () => (state.offsets["b-0"] = 0));
-    await awaitPositions(kafka, group, () => false);
+    await awaitPositions(kafka, group, { member, isStopped: () => false });
     assert.deepEqual([scene.clock.monotonicMs(), scene.logs()], [1_500, []]);
   }));
 
-test("awaitPositions gives up after 30 s without an offset, and suggests auto.offset.reset=earliest", () =>
+test("awaitPositions commits the log start after 30 s, and retries during a rebalance", () =>
   ListenerScene.run(async (scene) => {
-    await awaitPositions(setUp(scene, { "a-0": -1 }).kafka, group, () => false);
-    assert.equal(scene.clock.monotonicMs(), 31_000);
-    assert.match(
-      scene.logs().join(),
-      /^warn .* group g has not committed an offset for a, b\. .*auto\.offset\.reset=earliest/,
-    );
+    const { state, kafka } = setUp(scene, { "a-0": 5 });
+    state.error = errorWithCode("ILLEGAL_GENERATION");
+    scene.clock.schedule(30_050, () => (state.error = undefined));
+    await awaitPositions(kafka, group, { member, isStopped: () => false });
+    assert.deepEqual([scene.clock.monotonicMs(), scene.logs()], [31_100, []]);
+    assert.deepEqual(state.offsets, { "a-0": 5, "a-1": 3, "b-0": 3 });
   }));

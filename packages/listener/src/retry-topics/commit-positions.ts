@@ -1,10 +1,12 @@
-import type { Kafka, TopicPartition } from "@naru/client";
-import { advise } from "@naru/runtime";
+import type { GroupMetadata, Kafka, TopicPartition } from "@naru/client";
 import { hasCode } from "../attempts/forwarding-producer.ts";
 
 /** Together, these limit the wait for another application's members to commit. */
 const POLL_INTERVAL_MS = 100;
 const POLL_COUNT_MAX = 300;
+
+/** The errors of a commit that is not from a current member of the group. */
+const NOT_MEMBER_CODES = ["UNKNOWN_MEMBER_ID", "ILLEGAL_GENERATION", "STALE_MEMBER_EPOCH"] as const;
 
 export interface GroupTopics {
   readonly groupId: string;
@@ -14,12 +16,13 @@ export interface GroupTopics {
 
 /**
  * Commits a starting offset for each partition that has none, so that no member can start behind a
- * forwarded record. Returns false if the group has members, since only they may commit then.
+ * forwarded record. Returns false if the group has members, and `member` is not one of them.
  */
 export async function commitPositions(
   kafka: Kafka,
   group: GroupTopics,
   spec: "earliest" | "latest",
+  member?: GroupMetadata,
 ): Promise<boolean> {
   const admin = kafka.admin();
   const { groupId } = group;
@@ -40,10 +43,11 @@ export async function commitPositions(
     await admin.alterConsumerGroupOffsets(
       groupId,
       missing.map(({ topic, partition, offset }) => ({ topic, partition, offset })),
+      member && { member },
     );
     return true;
   } catch (error) {
-    if (!hasCode(error, "UNKNOWN_MEMBER_ID")) throw error;
+    if (!NOT_MEMBER_CODES.some((code) => hasCode(error, code))) throw error;
     return false;
   }
 }
@@ -51,11 +55,12 @@ export async function commitPositions(
 /**
  * Waits until the members of a group have committed every partition. Naru's members do so as they
  * join. A member of another program may start at the end, and must do so before a copy is written.
+ * If it does not commit in time, the listener's own member commits the log start for it.
  */
 export async function awaitPositions(
   kafka: Kafka,
   group: GroupTopics,
-  isStopped: () => boolean,
+  { isStopped, member }: { isStopped: () => boolean; member: () => GroupMetadata },
 ): Promise<void> {
   const { groupId } = group;
   const partitions = partitionsOf(group);
@@ -67,13 +72,8 @@ export async function awaitPositions(
     await kafka.runtime.clock.after(POLL_INTERVAL_MS);
   }
 
-  advise(
-    kafka,
-    "NARU_RETRY_GROUP_UNCOMMITTED",
-    `listener: a member of group ${groupId} has not committed an offset for ` +
-      `${[...group.topics.keys()].join(", ")}. If it restarts before it commits, it may skip ` +
-      `retries. Set auto.offset.reset=earliest in that member.`,
-  );
+  while (!isStopped() && !(await commitPositions(kafka, group, "earliest", member())))
+    await kafka.runtime.clock.after(POLL_INTERVAL_MS);
 }
 
 function partitionsOf({ topics }: GroupTopics): TopicPartition[] {
