@@ -19,7 +19,7 @@ test("repeats are tracked by owner, code and subject, for at most 1,000 subjects
   const owner = newOwner();
 
   for (const each of [owner, owner, { logger: owner.logger }])
-    advise(each, "NARU_KEYS_IGNORED", "");
+    advise(each, "NARU_NO_WORKER_THREADS", "");
   assert.equal(owner.calls.length, 2);
 
   for (let at = 0; at < 1_001; at += 1)
@@ -39,10 +39,14 @@ test("a warning with an interval is repeated after it", () => {
 test("NARU_DISABLE_WARNINGS disables only its codes, with or without a logger", (t) => {
   const { mock } = t.mock.method(process, "emitWarning", () => {});
   const owner = newOwner();
-  process.env["NARU_DISABLE_WARNINGS"] = "NARU_KEYS_IGNORED, NARU_CONFIGURATION";
+  process.env["NARU_DISABLE_WARNINGS"] = "NARU_NO_WORKER_THREADS, NARU_CONFIGURATION";
   t.after(() => delete process.env["NARU_DISABLE_WARNINGS"]);
 
-  for (const code of ["NARU_KEYS_IGNORED", "NARU_CONFIGURATION", "NARU_FUTURE_TIMESTAMP"] as const)
+  for (const code of [
+    "NARU_NO_WORKER_THREADS",
+    "NARU_CONFIGURATION",
+    "NARU_FUTURE_TIMESTAMP",
+  ] as const)
     for (const each of [owner, { logger: undefined }]) advise(each, code, "A.");
 
   assert.deepEqual(owner.calls, [["A. [NARU_FUTURE_TIMESTAMP]"]]);
