@@ -1,4 +1,5 @@
 import { Fifo, scheduleExpiry, type Clock, type Timer } from "@naru/runtime";
+import { PayloadCopies } from "./payload-copies.ts";
 import type { OutgoingRecord } from "./producer-batch.ts";
 
 /** A record that cannot be appended to a batch yet. */
@@ -22,6 +23,7 @@ export class WaitingRecords {
   readonly #maxBlockMs: number;
   readonly #errorFor: (topic: string) => Error;
   readonly #topics = new Map<string, Fifo<WaitingRecord>>();
+  readonly #copies = new PayloadCopies();
   #timer: Timer | undefined;
 
   /** `errorFor` returns the error for a record of this topic that has timed out. */
@@ -48,6 +50,8 @@ export class WaitingRecords {
   }
 
   add(topic: string, record: OutgoingRecord): WaitingRecord {
+    this.#copies.detach(record);
+
     const queue = this.#topics.get(topic) ?? new Fifo<WaitingRecord>();
     this.#topics.set(topic, queue);
 
