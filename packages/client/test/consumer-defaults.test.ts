@@ -29,6 +29,49 @@ test("a new group reads existing records, but no aborted or open transaction", (
     assert.equal(consumer.metrics()["records-lag-max"], 0);
   }));
 
+for (const [end, expected] of [
+  ["commit", "axb"],
+  ["abort", "ab"],
+] as const) {
+  test(`reading to the end waits for the ${end} of a transaction that hides a record`, () =>
+    withSimulatedBroker(1, async (sim, kafka) => {
+      await kafka.producer().send({ ...first, value: "a" });
+      const open = await kafka.producer({ transactionalId: "p" }).beginTransaction();
+      await open.send({ ...first, value: "x" });
+      await kafka.producer().send({ ...first, value: "b" });
+      assert.equal(await valuesOf(kafka, { topics: ["t"], isolationLevel: "read_committed" }), "a");
+
+      const warnings: string[] = [];
+      const logger = { ...silentLogger, warn: (line: string) => void warnings.push(line) };
+      const values = valuesOf(clientOn(sim.node("app"), logger), { topics: ["t"] });
+      await sim.clock.after(15_000);
+      await kafka.producer().send({ ...first, value: "c" });
+      await open[end]();
+
+      assert.equal(await values, expected);
+      assert.deepEqual(warnings, ["consumer: waiting for an open transaction to end in t-0."]);
+    }));
+}
+
+test("a buffer can be reused after send, also while the record waits for metadata", () =>
+  withSimulatedBroker(1, async (_, kafka) => {
+    const producer = kafka.producer();
+    const bytes = Buffer.alloc(1);
+    const sends = ["a", "b", "b", "c"].map((letter) => {
+      bytes.write(letter);
+      return producer.send({ ...first, key: bytes, value: bytes, headers: { id: bytes } });
+    });
+    await Promise.all(sends);
+
+    const records = await Array.fromAsync(
+      kafka.consumer({ topics: ["t"] }).records({ until: "end" }),
+    );
+    assert.deepEqual(
+      records.map(({ key, value, headers }) => [key, value, headers.get("id")].join("")),
+      ["aaa", "bbb", "bbb", "ccc"],
+    );
+  }));
+
 test("the default logs once that it starts on existing records, and otherwise nothing", () =>
   withSimulatedBroker(2, async (sim, kafka) => {
     await kafka.admin().createTopic({ name: "empty" });

@@ -13,7 +13,8 @@ export interface LoopSteps<Buffered, Item> {
 export interface LoopOptions {
   /**
    * With "end", the loop finishes at the end offsets as of its start. It then throws
-   * UNKNOWN_TOPIC_OR_PARTITION if a topic that was subscribed to by name does not exist.
+   * UNKNOWN_TOPIC_OR_PARTITION if a topic that was subscribed to by name does not exist. Unless
+   * `isolationLevel` is set, it waits for an open transaction that precedes a committed record.
    */
   readonly until?: "end" | undefined;
   readonly signal?: AbortSignal | undefined;

@@ -1,9 +1,10 @@
 import { isProtocolError, ProtocolError } from "@naru/protocol";
-import { toError } from "@naru/runtime";
+import { toError, type Timer } from "@naru/runtime";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import type { ConsumerSettings } from "./consumer-settings.ts";
-import { LATEST, offsetsFor, type OffsetAndTimestamp } from "./list-offsets.ts";
+import { hasCommittedRecords } from "./hidden-records.ts";
+import { LATEST, offsetsFor, type OffsetAndTimestamp, type OffsetQuery } from "./list-offsets.ts";
 import type { Membership } from "./membership.ts";
 import { warnWhileWaiting } from "./partition-wait.ts";
 import { indexByPartition } from "./topic-partition.ts";
@@ -23,6 +24,7 @@ export class StopOffsets {
   #addedCount = 0;
   /** The partitions that the last scan found below their end offsets. */
   #unfinished: AssignedPartition[] = [];
+  #blockedWarning: Timer | undefined;
   /** The error of a failed lookup. */
   failure: Error | undefined;
 
@@ -55,6 +57,7 @@ export class StopOffsets {
 
   clear(): void {
     this.#loopEnd.abort();
+    this.#blockedWarning?.cancel();
     for (const partition of this.#membership.reader.assignment.partitions) {
       partition.stopOffset = Number.POSITIVE_INFINITY;
     }
@@ -77,14 +80,21 @@ export class StopOffsets {
 
   async #lookUp(partitions: readonly AssignedPartition[]): Promise<void> {
     const { reader } = this.#membership;
-    const { isolationLevel, defaultApiTimeoutMs: timeoutMs } = this.#settings;
+    const { isolationLevel, isIsolationExplicit, flowControl } = this.#settings;
+    const timeoutMs = this.#settings.defaultApiTimeoutMs;
     const { signal } = this.#loopEnd;
     for (const partition of partitions) this.#setEndOffset(partition, Infinity);
+
+    const readsCommitted = isolationLevel === "read_committed";
+    // A consumer that sets `read_committed` itself ends at the last stable offset, as in Java.
+    const isCommittedOnly = readsCommitted && isIsolationExplicit && flowControl === undefined;
 
     const find = indexByPartition(partitions);
     const onFound = (offsets: readonly OffsetAndTimestamp[]): void => {
       if (signal.aborted) return;
       for (const found of offsets) this.#setEndOffset(find(found)!, found.offset);
+      if (readsCommitted && !isCommittedOnly)
+        void this.#excludeOpenTransactions(offsets.map((each) => find(each)!));
       reader.changed();
     };
 
@@ -95,12 +105,9 @@ export class StopOffsets {
       "consumer: waiting for the end offset of",
       pendingPartitions,
     );
-    const queries = partitions.map(({ topic, partition }) => ({
-      topic,
-      partition,
-      timestamp: LATEST,
-    }));
-    const isCommittedOnly = isolationLevel === "read_committed";
+    if (readsCommitted) this.#warnIfBlocked();
+
+    const queries = endQueries(partitions);
     try {
       await offsetsFor(this.#cluster, queries, { isCommittedOnly, timeoutMs, signal, onFound });
     } catch (error) {
@@ -108,6 +115,52 @@ export class StopOffsets {
       reader.changed();
     }
     warning.cancel();
+  }
+
+  /**
+   * Lowers an end from the high watermark to the last stable offset, unless a committed record lies
+   * between them. The loop otherwise waits until the open transaction has ended.
+   */
+  async #excludeOpenTransactions(partitions: readonly AssignedPartition[]): Promise<void> {
+    const { signal } = this.#loopEnd;
+    const options = { timeoutMs: this.#settings.defaultApiTimeoutMs, signal };
+    const find = indexByPartition(partitions);
+
+    try {
+      const queries = endQueries(partitions);
+      const stable = await offsetsFor(this.#cluster, queries, {
+        ...options,
+        isCommittedOnly: true,
+      });
+      for (const { topic, partition, offset: lastStableOffset } of stable) {
+        const assigned = find({ topic, partition })!;
+        const highWatermark = this.#endOffsets.get(assigned)!;
+        if (lastStableOffset >= highWatermark) continue;
+
+        const range = { topic, partition, lastStableOffset, highWatermark };
+        if ((await hasCommittedRecords(this.#cluster, range, options)) || signal.aborted) continue;
+        this.#setEndOffset(assigned, lastStableOffset);
+        this.#membership.reader.changed();
+      }
+    } catch {
+      // The high watermark is a correct end too, and is reached when the transaction ends.
+    }
+  }
+
+  #warnIfBlocked(): void {
+    const { assignment } = this.#membership.reader;
+    this.#blockedWarning?.cancel();
+    this.#blockedWarning = warnWhileWaiting(
+      this.#cluster,
+      "consumer: waiting for an open transaction to end in",
+      () => [...assignment.partitions].filter((each) => this.#isBlockedByTransaction(each)),
+    );
+  }
+
+  #isBlockedByTransaction(partition: AssignedPartition): boolean {
+    const { position, lastStableOffset, highWatermark } = partition;
+    const isAtTransaction = position >= lastStableOffset && lastStableOffset < highWatermark;
+    return isAtTransaction && this.#isUnfinished(partition);
   }
 
   #setEndOffset(partition: AssignedPartition, offset: number): void {
@@ -121,4 +174,8 @@ export class StopOffsets {
     const { isGone, isRecreated, position } = partition;
     return !isGone && (isRecreated || position < this.#endOffsets.get(partition)!);
   }
+}
+
+function endQueries(partitions: readonly AssignedPartition[]): OffsetQuery[] {
+  return partitions.map(({ topic, partition }) => ({ topic, partition, timestamp: LATEST }));
 }
