@@ -1,8 +1,11 @@
-import { fetchBatches, ToolAdmin, type Cluster, type TopicPartition } from "@naru/client/tools";
-import { controlRecordType, RecordReader, type RecordBatch } from "@naru/protocol";
+import {
+  hasCommittedRecords,
+  ToolAdmin,
+  type Cluster,
+  type TopicPartition,
+} from "@naru/client/tools";
 import { nameOf } from "../name-of.ts";
 
-const FETCH_BYTES = 1_048_576;
 const POLL_MS = 250;
 
 /** A partition in which committed records follow an open transaction, and so cannot be read yet. */
@@ -56,26 +59,4 @@ export function blockedText(blocked: BlockedPartition): string {
     `${nameOf(blocked)}: a transaction is open at offset ${blocked.lastStableOffset}, so the committed ` +
     "records after it cannot be read yet. Run 'naru transaction list' to find it."
   );
-}
-
-/** Returns whether the range has a record outside a transaction, or a committed transaction. */
-async function hasCommittedRecords(cluster: Cluster, range: BlockedPartition): Promise<boolean> {
-  const producersWithRecords = new Set<RecordBatch["producerId"]>();
-  for (let offset = range.lastStableOffset; offset < range.highWatermark;) {
-    const request = { ...range, offset, maxBytes: FETCH_BYTES, isCommitted: false };
-    const { batches } = await fetchBatches(cluster, request);
-
-    for (const batch of batches.filter(({ baseOffset }) => baseOffset < range.highWatermark)) {
-      if (!batch.isTransactional) return true;
-      if (!batch.isControl) producersWithRecords.add(batch.producerId);
-      else if (producersWithRecords.delete(batch.producerId) && isCommit(batch)) return true;
-    }
-    offset = Math.max(offset + 1, batches.at(-1)?.nextOffset ?? range.highWatermark);
-  }
-  return false;
-}
-
-function isCommit(marker: RecordBatch): boolean {
-  const reader = new RecordReader(marker);
-  return reader.next() && controlRecordType(reader.key) === "COMMIT";
 }
