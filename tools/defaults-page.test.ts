@@ -18,5 +18,6 @@ test("the page of differing defaults states the value of each key that it lists"
   const rows = Array.from(page.matchAll(/^\| `([\w.]+)` \| `.+?` \| `(.+?)` \|/gm));
 
   assert.equal(rows.length, 6);
-  for (const [, key, value] of rows) assert.equal(configs[key].default, value, key);
+  for (const [, key, value] of rows)
+    assert.equal(configs[key as keyof typeof configs].default, value, key);
 });

@@ -5,17 +5,9 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "The cluster has ACLs, users or super users that this node does not enforce.",
     "Start with `--secure`, or set `authorizer.class.name`.",
   ],
-  NARU_AVRO_RECORD_RENAMED: [
-    "Values are written with a registered schema of another name.",
-    "Check the subject, or add an alias.",
-  ],
   NARU_BATCH_AUTO_RESOLVED: [
     "`eachBatch` returned with unresolved offsets during a pause or rebalance. Naru cannot know whether it processed them.",
     "Call `resolveOffset` for processed records. If the handler can return early, set `eachBatchAutoResolve: false`.",
-  ],
-  NARU_BATCH_MODIFIED: [
-    "A handler modified `messages` or `batch.records` before it called `batch.fail`.",
-    "Modify a copy, and pass the original index.",
   ],
   NARU_CERTIFICATE_CHAIN: [
     "A renewed key store lacks the chain that its predecessor had.",
@@ -24,10 +16,6 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
   NARU_CONFIGURATION: [
     "A setting is unknown, ignored, overridden, in conflict with another, or probably has the wrong unit.",
     "Correct or remove the setting that the message names.",
-  ],
-  NARU_CONTAINER_LISTENER: [
-    "The test broker accepts connections from containers.",
-    "Use `containers` only on a trusted network.",
   ],
   NARU_DATA_DIRECTORY_OWNER: [
     "Root starts the broker on another user's data.",
@@ -54,7 +42,6 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "If the record may never be ready, check its age or `record.attempt`, and throw a `Reject`. " +
       "A wait that ends by itself, such as a rate limit, needs no change.",
   ],
-  NARU_INCOMPLETE_LOGGER: ["The `logger` of a `Kafka` has no `warn` method.", "Add the method."],
   NARU_INSECURE_LISTENER: [
     "Other machines or containers can reach a listener that has no authentication or encryption.",
     "Secure the listener, or use it only on a trusted network.",
@@ -71,10 +58,6 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "Later records of [a partition](listeners.md#stalled-partitions) have waited at a bound for a minute, while slots are idle.",
     "Fix or reject the failing records, or speed up [the hot key](../guides/parallel-processing.md#hot-and-failing-keys).",
   ],
-  NARU_KEYS_IGNORED: [
-    "A record has a key, but the configured partitioner ignores keys.",
-    "Use the default partitioner, or set `partitioner.ignore.keys=true`.",
-  ],
   NARU_KEY_STORE_SUBJECT_CHANGED: [
     "A reloaded key store has a certificate with another subject, so brokers may see another principal.",
     "Check the ACLs of the new subject. Give each client identity its own file.",
@@ -82,18 +65,6 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
   NARU_MONITOR_INCOMPLETE: [
     "The lag monitor lacks a permission or `node:sqlite`, or has reached its group limit.",
     "Grant the permission, upgrade Node.js, or raise the limit.",
-  ],
-  NARU_NEST_DLT_PIPE_FAILED: [
-    "A pipe rejected a record before the `@DltHandler` ran.",
-    "Put the pipe only on the `@KafkaListener` method.",
-  ],
-  NARU_NEST_ENHANCER_SKIPPED: [
-    "A request-scoped global guard or pipe cannot apply to the listeners of a singleton.",
-    "Make the provider request-scoped, or set `inheritAppConfig: false`.",
-  ],
-  NARU_NEST_ERROR_SUPPRESSED: [
-    "An interceptor suppressed a handler's error, so the record was committed.",
-    "Rethrow the error to retry the record.",
   ],
   NARU_NEST_GLOBAL_ENHANCER_FAILED: [
     "A request-scoped global guard, interceptor, pipe or filter could not be constructed for a record.",
@@ -106,11 +77,6 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
   NARU_NO_WORKER_THREADS: [
     "Naru was bundled without its worker thread modules.",
     "Mark Naru as external in the bundler.",
-  ],
-  NARU_ORDERING_WITHOUT_CONCURRENCY: [
-    'A listener has `ordering: "key"` or `"none"` and no `concurrency`, so it processes one record at a time. ' +
-      "Batch listeners and share groups get no warning.",
-    "Set `concurrency`. If one record at a time is intended, set it to 1.",
   ],
   NARU_PRODUCER_LIMIT_NEAR: [
     "The broker is near its limit of producer entries.",
@@ -132,10 +98,6 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
   NARU_REDRIVE_OFFSETS_EXPIRE: [
     "The broker expires the offsets that mark dead letters as handled.",
     "Keep the topic's retention below `offsets.retention.minutes`.",
-  ],
-  NARU_RETRY_GROUP_UNCOMMITTED: [
-    "Another member of a retry group has not committed a starting offset.",
-    "Set `auto.offset.reset=earliest` in that member.",
   ],
   NARU_RETRY_TOPIC_UNREAD: [
     "Dead letters were redriven to a retry topic whose group has no members.",
@@ -160,10 +122,6 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
   NARU_SHARE_START_UNCONFIRMED: [
     "A listener could not confirm where its share group starts.",
     "Set `share.auto.offset.reset=earliest` for the group.",
-  ],
-  NARU_START_NOT_COMMITTED: [
-    "With manual commits and `latest`, a rebalance skipped records before the first commit.",
-    "Use `earliest`, or commit `startingPositions()` in `onPartitionsAssigned`.",
   ],
   NARU_STATIC_QUORUM: [
     "The quorum has static voters, so a lost disk is not safe to replace.",

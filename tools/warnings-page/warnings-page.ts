@@ -8,10 +8,10 @@ import { explanations } from "./explanations.ts";
 const INTRODUCTION = `# Warnings
 
 A warning that advises about usage or configuration has a stable code after its text, such as
-\`[NARU_KEYS_IGNORED]\`. Where there is no logger, it is a Node.js process warning with that code.
+\`[NARU_STATIC_QUORUM]\`. Where there is no logger, it is a Node.js process warning with that code.
 
 To disable warnings, list their codes in the environment variable \`NARU_DISABLE_WARNINGS\`, as in
-\`NARU_DISABLE_WARNINGS=NARU_KEYS_IGNORED,NARU_FUTURE_TIMESTAMP\`. The variable is read for each
+\`NARU_DISABLE_WARNINGS=NARU_STATIC_QUORUM,NARU_FUTURE_TIMESTAMP\`. The variable is read for each
 warning, so a program can also set it in \`process.env\`.
 
 Reports of outages, failed records and damage have no code, and cannot be disabled. Warnings that

@@ -188,9 +188,10 @@ export const trials: Readonly<Record<string, Trial>> = {
   },
 
   async "tracing-and-metrics"(reader) {
-    const { level, message } = JSON.parse(await reader.runProgram());
-    assert.equal(level, "warn");
-    assert.match(message, /\[NARU_KEYS_IGNORED\]$/);
+    assert.match(
+      await reader.runProgram(),
+      /^\{"level":"info","message":".*existing records.*shipping/m,
+    );
   },
 
   async transactions(reader) {

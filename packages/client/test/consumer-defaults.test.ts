@@ -39,11 +39,13 @@ for (const [end, expected] of [
       const open = await kafka.producer({ transactionalId: "p" }).beginTransaction();
       await open.send({ ...first, value: "x" });
       await kafka.producer().send({ ...first, value: "b" });
-      assert.equal(await valuesOf(kafka, { topics: ["t"], isolationLevel: "read_committed" }), "a");
+      const stable = kafka.consumer({ topics: ["t"] }).records({ until: "stable" });
+      assert.deepEqual(await Array.fromAsync(stable, ({ value }) => String(value)), ["a"]);
 
       const warnings: string[] = [];
       const logger = { ...silentLogger, warn: (line: string) => void warnings.push(line) };
-      const values = valuesOf(clientOn(sim.node("app"), logger), { topics: ["t"] });
+      const isolation = end === "commit" ? {} : { isolationLevel: "read_committed" as const };
+      const values = valuesOf(clientOn(sim.node("app"), logger), { topics: ["t"], ...isolation });
       await sim.clock.after(15_000);
       await kafka.producer().send({ ...first, value: "c" });
       await open[end]();

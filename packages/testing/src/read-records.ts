@@ -29,7 +29,7 @@ export async function readRecords<T extends string | Topic>(
   const consumer = kafka.consumer({ ...READER_OPTIONS, topics: [topicWithSerdes] });
   const records = [];
   try {
-    for await (const record of consumer.records({ until: "end" }))
+    for await (const record of consumer.records({ until: "stable" }))
       records.push(toTestRecord(record));
   } finally {
     await consumer.close();
@@ -63,7 +63,7 @@ export async function describeNextRecord(
   try {
     await consumer.assign([from]);
     consumer.seek(from);
-    for await (const record of consumer.records({ until: "end" }))
+    for await (const record of consumer.records({ until: "stable" }))
       return record.offset < endOffset ? describeRecord(record) : undefined;
     return undefined;
   } finally {

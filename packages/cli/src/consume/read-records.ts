@@ -11,7 +11,7 @@ export interface StopConditions {
   /** Maximum wait for the first record, which may include joining a group. Default: `idleMs`. */
   readonly firstIdleMs?: number;
   /** If "end", stops at the end offsets that the partitions had when reading began. */
-  readonly until?: "end" | undefined;
+  readonly until?: "stable" | undefined;
   /** Signals that stop reading when aborted. */
   readonly signals: readonly AbortSignal[];
 }

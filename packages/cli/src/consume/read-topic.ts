@@ -94,7 +94,7 @@ function stopConditionsOf({ cluster, options, stop, io }: ReadContext): StopCond
     countMax: options.maxMessages ?? Number.POSITIVE_INFINITY,
     idleMs,
     firstIdleMs: options.group === undefined ? idleMs : idleMs + JOIN_GRACE_MS,
-    until: options.exitAtEnd ? "end" : undefined,
+    until: options.exitAtEnd ? "stable" : undefined,
     signals: [stop, io.outputEnded],
   };
 }

@@ -8,9 +8,9 @@ const orderIds = Array.from({ length: 20 }, (_, index) => `order-${index + 1}`);
 const producers = [
   { partitionerClass: "default" },
   { partitionerClass: "consistentRandom" },
-  { partitionerClass: "roundRobin", partitionerIgnoreKeys: true },
-  { partitionerClass: "uniformSticky", partitionerIgnoreKeys: true },
-  { partitionerClass: "random", partitionerIgnoreKeys: true },
+  { partitionerClass: "roundRobin" },
+  { partitionerClass: "uniformSticky" },
+  { partitionerClass: "random" },
 ] as const satisfies ProducerOptions[];
 
 interface Row {

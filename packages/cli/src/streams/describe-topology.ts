@@ -95,7 +95,7 @@ async function newestRecords(kafka: Kafka, topic: string): Promise<ConsumerRecor
   }
 
   let newest: ConsumerRecord[] = [];
-  for await (const { records } of consumer.batches({ until: "end" })) {
+  for await (const { records } of consumer.batches({ until: "stable" })) {
     newest = [...newest, ...records].sort((a, b) => a.timestamp - b.timestamp).slice(-SAMPLE_COUNT);
   }
   return newest;

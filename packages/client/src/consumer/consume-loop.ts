@@ -12,11 +12,11 @@ export interface LoopSteps<Buffered, Item> {
 /** Options of a consume loop. */
 export interface LoopOptions {
   /**
-   * With "end", the loop finishes at the end offsets as of its start. It then throws
-   * UNKNOWN_TOPIC_OR_PARTITION if a topic that was subscribed to by name does not exist. Unless
-   * `isolationLevel` is set, it waits for an open transaction that precedes a committed record.
+   * With "end", the loop finishes at the end offsets as of its start. It waits for an open
+   * transaction that precedes a committed record, whereas "stable" finishes at that transaction.
+   * Both throw UNKNOWN_TOPIC_OR_PARTITION if a topic that was subscribed to by name does not exist.
    */
-  readonly until?: "end" | undefined;
+  readonly until?: "end" | "stable" | undefined;
   readonly signal?: AbortSignal | undefined;
   /**
    * Delivers views, which deserialize a field on first access. They are faster, but spread and deep

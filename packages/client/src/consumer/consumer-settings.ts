@@ -62,8 +62,6 @@ export interface ConsumerSettings extends Omit<
   readonly isResetExplicit: boolean;
   /** Whether the application has set `enableAutoCommit`. */
   readonly isAutoCommitExplicit: boolean;
-  /** Whether the application has set `isolationLevel`. */
-  readonly isIsolationExplicit: boolean;
   readonly maxDecompressedBatchBytes: number;
   /** Assignors for the classic protocol, in order of preference. */
   readonly assignors: readonly (PartitionAssignor | OpaqueAssignor)[];
@@ -137,7 +135,6 @@ export function consumerSettings(
     autoOffsetReset: parseOffsetReset(values.autoOffsetReset)!,
     isResetExplicit: keys.autoOffsetReset !== undefined,
     isAutoCommitExplicit: keys.enableAutoCommit !== undefined,
-    isIsolationExplicit: keys.isolationLevel !== undefined,
     flowControl,
     listenerLogger,
     growsFetches: keys.maxPartitionFetchBytes === undefined,

@@ -35,7 +35,7 @@ export class RecordDelivery<R extends AnyRecord> {
   #isStopped = false;
   #isLooping = false;
   #isShuttingDown = false;
-  /** Resolves when the running loop ends, if it has `until: "end"`. */
+  /** Resolves when the running loop ends, if it has `until`. */
   #boundedLoop: PromiseWithResolvers<void> | undefined;
 
   constructor({ cluster, settings, membership, serdes }: RecordDeliveryOptions) {
@@ -167,7 +167,8 @@ export class RecordDelivery<R extends AnyRecord> {
       );
     }
     this.#isLooping = true;
-    if (options.until === "end") {
+    const { until } = options;
+    if (until !== undefined) {
       this.#boundedLoop = Promise.withResolvers();
       this.#reader.isDeliveryStopped = false;
     }
@@ -175,9 +176,9 @@ export class RecordDelivery<R extends AnyRecord> {
     // A loop that ends at once must not join the group.
     const isStoppedAtStart = this.#isStopped;
     const stopOffsets =
-      options.until === "end"
-        ? new StopOffsets(this.#cluster, this.#membership, this.#settings)
-        : undefined;
+      until === undefined
+        ? undefined
+        : new StopOffsets(this.#cluster, this.#membership, this.#settings, until);
 
     return new ConsumeLoop<Buffered, Item>(
       {

@@ -10,13 +10,14 @@ import { warnWhileWaiting } from "./partition-wait.ts";
 import { indexByPartition } from "./topic-partition.ts";
 
 /**
- * The offsets at which a loop with `until: "end"` stops: the end offsets when it began. A partition
+ * The offsets at which a loop with `until` stops: the end offsets when it began. A partition
  * is read as soon as its own end offset is known.
  */
 export class StopOffsets {
   readonly #cluster: Cluster;
   readonly #membership: Membership;
   readonly #settings: ConsumerSettings;
+  readonly #until: "end" | "stable";
   /** Infinity while an offset is being looked up. */
   readonly #endOffsets = new WeakMap<AssignedPartition, number>();
   readonly #loopEnd = new AbortController();
@@ -28,10 +29,16 @@ export class StopOffsets {
   /** The error of a failed lookup. */
   failure: Error | undefined;
 
-  constructor(cluster: Cluster, membership: Membership, settings: ConsumerSettings) {
+  constructor(
+    cluster: Cluster,
+    membership: Membership,
+    settings: ConsumerSettings,
+    until: "end" | "stable",
+  ) {
     this.#cluster = cluster;
     this.#membership = membership;
     this.#settings = settings;
+    this.#until = until;
   }
 
   /** Returns whether all partitions were read to their end offsets. Looks up new partitions. */
@@ -80,14 +87,12 @@ export class StopOffsets {
 
   async #lookUp(partitions: readonly AssignedPartition[]): Promise<void> {
     const { reader } = this.#membership;
-    const { isolationLevel, isIsolationExplicit, flowControl } = this.#settings;
-    const timeoutMs = this.#settings.defaultApiTimeoutMs;
+    const { isolationLevel, defaultApiTimeoutMs: timeoutMs } = this.#settings;
     const { signal } = this.#loopEnd;
     for (const partition of partitions) this.#setEndOffset(partition, Infinity);
 
     const readsCommitted = isolationLevel === "read_committed";
-    // A consumer that sets `read_committed` itself ends at the last stable offset, as in Java.
-    const isCommittedOnly = readsCommitted && isIsolationExplicit && flowControl === undefined;
+    const isCommittedOnly = readsCommitted && this.#until === "stable";
 
     const find = indexByPartition(partitions);
     const onFound = (offsets: readonly OffsetAndTimestamp[]): void => {

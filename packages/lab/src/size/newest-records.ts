@@ -18,7 +18,7 @@ export async function newestRecords(
   const countEach = Math.ceil(RECORD_COUNT / partitions.length);
   for (const end of ends) consumer.seek({ ...end, offset: Math.max(0, end.offset - countEach) });
   const records: ConsumerRecord[] = [];
-  for await (const record of consumer.records({ until: "end", signal })) records.push(record);
+  for await (const record of consumer.records({ until: "stable", signal })) records.push(record);
   if (records.length > 0) return records;
   throw new Error(`topic ${partitions[0]?.topic} has no records to use for the measurement.`);
 }

@@ -43,7 +43,7 @@ export class UnhandledReader implements AsyncDisposable {
       let timer = clock.schedule(IDLE_MS, () => idle.abort());
       try {
         for await (const { records } of this.#consumer.batches({
-          until: "end",
+          until: "stable",
           signal: stop.signal,
         })) {
           timer.cancel();

@@ -75,8 +75,8 @@ export interface StreamsKeyOptions {
   readonly bufferedRecordsPerPartition?: number | undefined;
   /**
    * Maximum time that a task waits for an empty partition before it processes its other
-   * partitions. With 0, it waits only for records that are already on the broker. With -1, it
-   * never waits.
+   * partitions. With 0, it waits only for records that are already on the broker, and for the
+   * rows of a joined table that the application is still computing. With -1, it never waits.
    *
    * Kafka: `max.task.idle.ms`. Default: `0`.
    */

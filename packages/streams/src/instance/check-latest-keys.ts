@@ -41,7 +41,7 @@ export async function checkLatestKeys(
     const offsets = await kafka.admin().listConsumerGroupOffsets(group, { signal });
     const committed = new Map(offsets.map((each) => [partitionName(each), each.offset]));
     await seekToLatest(consumer, partitions, signal);
-    for await (const record of consumer.records({ until: "end", signal })) {
+    for await (const record of consumer.records({ until: "stable", signal })) {
       const topic = topics.find(({ name }) => name === record.topic)!;
       const sample = await unlessAborted(sampleOf(topic, record), signal);
       if (sample === undefined) continue;
