@@ -3,9 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { expiredTopics } from "../src/server/backup/expired-topics.ts";
 import { batch, LogRig } from "../src/log/log.fixture.ts";
-import { readImage } from "../src/tools.ts";
 import { orders } from "./crash-workload.ts";
 import { JournalRig } from "./journal.fixture.ts";
 import { batchOf } from "./test-client.ts";
@@ -72,18 +70,6 @@ test("a write under a clock that was far ahead does not stop retention", () =>
     },
     { config },
   ));
-
-test("a restore names a backfill as expired only after its retention time", () =>
-  withSimulatedBroker(async (world) => {
-    await backfill(world);
-    await world.broker.close();
-    const { machine, sim } = world;
-    const image = await readImage(machine, "/data");
-
-    assert.deepEqual(await expiredTopics(machine, "/data", image), []);
-    sim.clock.jumpWall(8 * DAY_MS);
-    assert.deepEqual(await expiredTopics(machine, "/data", image), ["orders"]);
-  }));
 
 test("a truncation does not renew the retention time", async () => {
   const rig = await LogRig.open({ config: { retentionMs: 7 * DAY_MS } });

@@ -12,7 +12,6 @@ import { CopyProgress, describeFiles } from "./copy-progress.ts";
 import { RestoredDirectory } from "./restored-directory.ts";
 import { withCleanup } from "./with-cleanup.ts";
 
-const DAY_MS = 86_400_000;
 const LISTED_PARTITIONS_MAX = 20;
 
 /** Runs `restore`, which verifies an archive and extracts it into an empty data directory. */
@@ -54,9 +53,9 @@ export async function restore(
       return 0;
     }
 
-    const { expired, warnings } = await directory.complete(contents);
+    const warnings = await directory.complete(contents);
     io.err(`Restored ${describeContents(contents)} into ${path}.`);
-    printAdvice(path, expired, io);
+    printAdvice(path, io);
     for (const warning of warnings) io.err(warning);
     if (damage.found.length > 0) {
       io.err(
@@ -95,7 +94,7 @@ function describeDamage(found: readonly DamagedBatch[]): string {
   return `The data directory had damaged records in ${found.length} partition(s) when it was backed up:\n${lines.join("")}`;
 }
 
-function printAdvice(path: string, expired: readonly string[], io: Io): void {
+function printAdvice(path: string, io: Io): void {
   io.err(
     "Restart all clients, because offsets that were issued after the backup will be reused. " +
       "Passwords and ACLs are those of the backup. Restore any secure directory separately.",
@@ -108,13 +107,4 @@ function printAdvice(path: string, expired: readonly string[], io: Io): void {
 
   if (isRoot() && fs.statSync(path).uid === 0)
     io.err("The files belong to root. If the broker runs as another user, run chown -R on them.");
-  if (expired.length === 0) return;
-
-  io.err(
-    `Warning: retention will delete records of these topics soon after the start: ${expired.join(", ")}. ` +
-      "This assumes the default log.retention and log.cleanup.policy settings.\n" +
-      `To keep the records, start the broker with --set log.initial.task.delay.ms=${DAY_MS} ` +
-      `--set log.retention.check.interval.ms=${DAY_MS}, which postpones retention for a day. ` +
-      "Then run: naru topic alter NAME --config retention.ms=-1",
-  );
 }

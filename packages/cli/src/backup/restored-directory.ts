@@ -13,7 +13,6 @@ import { dirname } from "node:path";
 import {
   CLEAN_SHUTDOWN,
   deletedDirectoryName,
-  expiredTopics,
   forEachConcurrently,
   isSystemDirectory,
   LOCK,
@@ -80,21 +79,14 @@ export class RestoredDirectory {
     }
   }
 
-  /** Makes the directory startable. Returns the topics with expired records, and any warnings. */
-  async complete({
-    createdMs,
-    files,
-  }: ArchiveContents): Promise<{ expired: string[]; warnings: string[] }> {
+  /** Makes the directory startable. Returns any warnings. */
+  async complete(contents: ArchiveContents): Promise<string[]> {
+    const { createdMs } = contents;
     const staging = this.#staging;
 
-    for (const { name, modifiedMs } of files) {
-      // Half a millisecond survives the rounding of the conversion from seconds.
-      const seconds = (modifiedMs + 0.5) / 1_000;
-      fs.lutimesSync(`${staging}/${name}`, seconds, seconds);
-    }
+    this.#setModifiedTimes(contents);
     const image = await skipIssuedIds(this.#runtime, staging, createdMs);
     const warnings = await skipSchemaIds(this.#runtime, staging, image, createdMs);
-    const expired = await expiredTopics(this.#runtime, staging, image);
 
     const names = fs.readdirSync(staging, { recursive: true, encoding: "utf8" });
     const paths = names.map((name) => `${staging}/${name}`);
@@ -102,7 +94,22 @@ export class RestoredDirectory {
     await forEachConcurrently(paths, SYNC_CONCURRENCY, (path) => this.#sync(path));
 
     await this.#moveUp();
-    return { expired, warnings };
+    return warnings;
+  }
+
+  /**
+   * Gives each file the age that it had at the broker's last write. Retention counts from these
+   * times, and would otherwise delete the records of an old backup soon after the start.
+   */
+  #setModifiedTimes({ createdMs, files }: ArchiveContents): void {
+    const newestMs = files.reduce((max, { modifiedMs }) => Math.max(max, modifiedMs), 0);
+    const pauseMs = Math.max(0, this.#runtime.clock.nowMs() - Math.min(newestMs, createdMs));
+
+    for (const { name, modifiedMs } of files) {
+      // Half a millisecond survives the rounding of the conversion from seconds.
+      const seconds = (modifiedMs + pauseMs + 0.5) / 1_000;
+      fs.lutimesSync(`${this.#staging}/${name}`, seconds, seconds);
+    }
   }
 
   async #moveUp(): Promise<void> {
