@@ -10,6 +10,7 @@ type Config = NonNullable<BrokerOptions["config"]>;
 
 const KEY = "authorizer.class.name";
 const REJECTED = /\/data was last used with an authorizer.*--set authorizer.class.name= /;
+const NOT_JOINED = /this new broker has no authorizer/;
 const secured = {
   [KEY]: "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
   "super.users": "User:ANONYMOUS",
@@ -18,6 +19,19 @@ const brokerOnly = {
   "process.roles": "broker",
   "controller.quorum.bootstrap.servers": "localhost:9093",
 };
+const authenticating = {
+  listeners: "PLAINTEXT://localhost:9092,SASL_PLAINTEXT://localhost:9094",
+  "sasl.enabled.mechanisms": "SCRAM-SHA-256",
+};
+const acl = {
+  resourceType: "topic",
+  resourceName: "a",
+  patternType: "literal",
+  principal: "User:a",
+  host: "*",
+  operation: "read",
+  permissionType: "allow",
+} as const;
 const roles = ["single node", "controller", "broker-only node"] as const;
 
 /** Returns a function that starts and stops a node in /data, with a controller if it needs one. */
@@ -78,13 +92,45 @@ test("a broker that never had an authorizer restarts under a controller that has
   await runtime.run(async () => {
     const broker = await startBroker(options);
     await using kafka = new Kafka({ ...broker.clientOptions(), runtime });
-    const topic = { resourceType: "topic", resourceName: "a", patternType: "literal" } as const;
-    const rule = { principal: "User:a", host: "*", operation: "read" } as const;
-    await kafka.admin().createAcls([{ ...topic, ...rule, permissionType: "allow" }]);
+    await kafka.admin().createAcls([acl]);
     await broker.close();
     await (await startBroker(options)).close();
   });
   assert.match(lines.join(), /contains ACLs, but this node has no authorizer/);
+});
+
+test("a new broker joins a controller that has an authorizer only if it sets the key", async () => {
+  const runtime = simulatedRuntime({ seed: 1 });
+  const start = await nodeOf(runtime, "broker-only node", secured);
+
+  // The cluster has no ACLs yet.
+  await assert.rejects(start(authenticating), NOT_JOINED);
+  assert.equal(runtime.disk.stat("/data"), undefined);
+
+  await start({ ...authenticating, [KEY]: "" });
+  await start(authenticating);
+});
+
+test("a new broker needs an authorizer for the cluster's ACLs, unless the controller has none", async () => {
+  const runtime = simulatedRuntime({ seed: 1 });
+  const controllerWith = (config: Config) =>
+    startController({ runtime, dataDir: "/controller", config: { "node.id": 9, ...config } });
+  const newBroker = () =>
+    startBroker({ runtime, dataDir: "/new", config: { ...brokerOnly, "node.id": 2 } });
+
+  await runtime.run(async () => {
+    {
+      await using _controller = await controllerWith(secured);
+      await using first = await startBroker({ runtime, config: { ...brokerOnly, ...secured } });
+      await using kafka = new Kafka({ ...first.clientOptions(), runtime });
+      await kafka.admin().createAcls([acl]);
+      await first.close();
+
+      await assert.rejects(newBroker(), NOT_JOINED);
+    }
+    await using _controller = await controllerWith({ [KEY]: "" });
+    await (await newBroker()).close();
+  });
 });
 
 test("an empty authorizer that a restored controller inherited does not disable the check", async () => {

@@ -7,6 +7,7 @@ import {
 } from "../../config/controller-settings.ts";
 import { configSources } from "../../config/describe-configs.ts";
 import { configResourceTypes } from "../../metadata/configs-image.ts";
+import type { ControllerAddress } from "./controller-address.ts";
 import { isApacheKafka } from "./find-quorum.ts";
 
 /** Requests the settings of a Naru controller. Resolves to undefined if they are not available. */
@@ -32,4 +33,13 @@ export async function describeSettings(
     .filter(({ source }) => source === configSources.STATIC_BROKER_CONFIG)
     .map(({ name, value }) => [name, value ?? ""] as const);
   return Object.fromEntries(entries);
+}
+
+/** Calls `describeSettings` on a connection of its own. */
+export async function requestSettings(
+  address: ControllerAddress,
+  nodeId: number,
+): Promise<ControllerSettings | undefined> {
+  const connection = await address.connect();
+  return await describeSettings(connection, nodeId).finally(() => connection.close());
 }

@@ -15,6 +15,7 @@ import { dataPathOf, type OpenedData } from "../opened-data.ts";
 import { removeRebuildMarker } from "../quorum-rebuild/rebuild-marker.ts";
 import type { NodeSecurity } from "../security/node-security.ts";
 import { auditedController } from "./audited-controller.ts";
+import { checkNewBrokerAuthorizer } from "./check-authorizer.ts";
 import {
   checkFeatures,
   checkNodeId,
@@ -22,6 +23,7 @@ import {
   checkNotVoterId,
 } from "./check-cluster.ts";
 import { ControllerAddress } from "./controller-address.ts";
+import { requestSettings } from "./describe-settings.ts";
 import { findQuorum } from "./find-quorum.ts";
 import { FollowedMetadata } from "./followed-metadata.ts";
 import { MetadataCopy } from "./metadata-copy.ts";
@@ -59,7 +61,7 @@ export async function joinCluster(
   const address = new ControllerAddress({ runtime, logger, config, path, security: toControllers });
   const timeoutMs = config.initialBrokerRegistrationTimeoutMs;
   const withRetries = retryingUntilDeadline(address, runtime, timeoutMs);
-  const { clusterId, highWatermark, voterIds, server } = await withRetries(() =>
+  const { clusterId, highWatermark, leaderId, voterIds, server } = await withRetries(() =>
     findQuorum(address, sharedDirectory?.clusterId),
   );
   checkClusterId(config, { owner: "the controller", clusterId });
@@ -78,6 +80,7 @@ export async function joinCluster(
   const metadata = new FollowedMetadata(followed);
 
   const approve = async (meta: MetaProperties | undefined): Promise<void> => {
+    const isNew = !sharedDirectory && runtime.disk.stat(`${path}/${copyName}`) === undefined;
     if (sharedDirectory === undefined) checkNotVoterId(voterIds, nodeId);
     await metadata.start();
     await withRetries(() => metadata.whenVerified(), failureAbort.signal);
@@ -87,6 +90,8 @@ export async function joinCluster(
     checkFeatures(new Map(metadata.image.features.levels), server);
     const { network } = runtime;
     await checkNodeId(metadata.image, { network, nodeId, directoryId: meta?.directoryId });
+    const describe = () => withRetries(() => requestSettings(address, leaderId));
+    if (isNew) await checkNewBrokerAuthorizer(settings, metadata.image, describe);
   };
 
   let directory: DataDirectory | undefined;
