@@ -8,7 +8,10 @@ export const logConfigs = {
     valid: { kind: "non-empty" },
     importance: "high",
     state: "has-effect",
-    doc: "Path of the data directory, used if log.dirs is not set. Only one directory is supported.",
+    doc:
+      "Path of the data directory, used if log.dirs is not set. Only one directory is supported. " +
+      "The default applies only to kafka-storage.sh. Without either key, naru start uses " +
+      "./naru-data, and startBroker keeps its data in memory.",
   },
   "log.dirs": {
     type: "list",
