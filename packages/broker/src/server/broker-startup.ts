@@ -25,6 +25,7 @@ import { openCombinedNode, type ControllerLauncher } from "./combined-node/open-
 import { closeCoordinators, createCoordinators, type Coordinators } from "./coordinators.ts";
 import type { DataDirectory, FoundPartition } from "./data-directory/data-directory.ts";
 import { replaceHardLinks } from "./data-directory/replace-hard-links.ts";
+import { recordStaticCompaction } from "./data-directory/static-compaction.ts";
 import { readLastIncarnation, writeIncarnation } from "./data-directory/synced-incarnations.ts";
 import { findDamage, isReplicated, markEmptiedReplicas, outdatedReplicas } from "./find-damage.ts";
 import { Housekeeping } from "./housekeeping.ts";
@@ -159,6 +160,7 @@ export class BrokerStartup {
     else data = await openData(options);
     this.#cleanupSteps.push(() => data.directory.release());
     this.#cleanupSteps.push(() => data.close());
+    await recordStaticCompaction(runtime.disk, data.directory, settings.config);
 
     logger.info(describeStartup(data));
     return data;

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { startBroker } from "@naru/broker";
 import { CommandRig } from "../command.fixture.ts";
 
 const COMMAND = "free-space --data-dir /broker-1";
@@ -83,10 +84,28 @@ for (const entity of ["--broker-defaults", "--broker 1"]) {
   });
 }
 
-test("free-space warns before the confirmation if a static default may compact the topic", async () => {
+test("free-space follows the static log.cleanup.policy of the last start", async () => {
+  const rig = await filled();
+  const afterStartWith = async (policy: string, topic: string) => {
+    const config = {
+      "node.id": 1,
+      "process.roles": "broker",
+      "controller.quorum.bootstrap.servers": "localhost:9093",
+      "log.cleanup.policy": policy,
+    };
+    const options = { runtime: rig.sim, host: "localhost", dataDir: "/broker-1", config };
+    await rig.sim.run(async () => (await startBroker(options)).close());
+    return await rig.line(`${COMMAND} --topic ${topic} --yes`);
+  };
+
+  assert.match((await afterStartWith("compact", "orders")).err, /is compacted/);
+  assert.match((await afterStartWith("compact,delete", "orders")).out, /now starts at offset 2/);
+});
+
+test("free-space warns before the confirmation if the topic has been compacted", async () => {
   const rig = await filled();
   const declined = async () => (await rig.line(`${COMMAND} --topic orders`, "no\n")).err;
-  assert.match(await declined(), /uses the broker's log.cleanup.policy/);
+  assert.doesNotMatch(await declined(), /compact/);
 
   const { disk } = rig.sim;
   disk.open("/broker-1/next", { mode: "new" }).append([Buffer.from("0\n1\norders 0 1\n")]);

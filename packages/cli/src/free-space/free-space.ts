@@ -80,15 +80,8 @@ async function deleteOldest(
     );
   }
 
-  const { isPolicyUnknown, wasCompacted } = deletions[0]!;
-  if (isPolicyUnknown) {
-    io.err(
-      wasCompacted
-        ? `Warning: topic ${topic} has been compacted, so these records may be current state.`
-        : `Topic ${topic} uses the broker's log.cleanup.policy, which this command cannot read. ` +
-            "If you set it to compact, these records may be current state.",
-    );
-  }
+  if (deletions[0]!.mayBeCompacted)
+    io.err(`Warning: topic ${topic} has been compacted, so these records may be current state.`);
 
   if (!yes && !(await isConfirmed("Permanently delete these records?", io))) {
     io.err("No records were deleted.");

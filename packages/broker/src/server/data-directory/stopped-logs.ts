@@ -18,6 +18,7 @@ import { readStoredMetadata } from "../metadata-log/stored-metadata.ts";
 import { checkpointFileNames } from "../offset-checkpoints.ts";
 import { DataFolderError } from "./data-directory-error.ts";
 import { METADATA_COPY_DIRECTORY, partitionDirectoriesIn } from "./partition-directories.ts";
+import { hasStaticCompaction } from "./static-compaction.ts";
 
 /** The size of a topic's files in one data directory. */
 export interface TopicSize {
@@ -40,10 +41,11 @@ export interface Deletion {
   readonly bytes: number;
   /** Whether the topic has other replicas. They adopt the new start offset if this one leads. */
   readonly isReplicated: boolean;
-  /** Whether the topic uses the static `log.cleanup.policy`, which the directory does not store. */
-  readonly isPolicyUnknown?: boolean;
-  /** Whether the cleaner has compacted a partition of the topic. */
-  readonly wasCompacted?: boolean;
+  /**
+   * Whether the topic inherits the static policy and has been compacted. Apache Kafka and earlier
+   * releases do not record that policy.
+   */
+  readonly mayBeCompacted?: boolean;
 }
 
 /** Frees space in the data directory of a stopped broker. No method needs a free block. */
@@ -109,9 +111,9 @@ export class StoppedLogs {
 
   /** Selects the oldest segments of a topic, until they total `bytesMin` or none is left. */
   async plan(topic: string, bytesMin: number): Promise<Deletion[]> {
-    const { partitions, isPolicyUnknown } = await this.#deletableTopic(topic);
+    const { partitions, hasStaticPolicy } = await this.#deletableTopic(topic);
     const isReplicated = [...partitions.values()].some(({ replicas }) => replicas.length > 1);
-    const wasCompacted = this.#wasCompacted(topic);
+    const mayBeCompacted = hasStaticPolicy && this.#wasCompacted(topic);
 
     const logs = this.#logs()
       .filter((log) => log.topic === topic)
@@ -136,8 +138,7 @@ export class StoppedLogs {
         beforeOffset: keptSegments[0]?.baseOffset,
         bytes,
         isReplicated,
-        isPolicyUnknown,
-        wasCompacted,
+        mayBeCompacted,
       }));
   }
 
@@ -176,7 +177,7 @@ export class StoppedLogs {
 
   async #deletableTopic(
     name: string,
-  ): Promise<Pick<TopicImage, "partitions"> & { isPolicyUnknown: boolean }> {
+  ): Promise<Pick<TopicImage, "partitions"> & { hasStaticPolicy: boolean }> {
     const { topics, configs } = await this.#readImage();
     const topic = topics.byName(name);
     if (topic === undefined) {
@@ -188,13 +189,14 @@ export class StoppedLogs {
       configs.of(TOPIC, name).get("cleanup.policy") ??
       configs.of(BROKER, String(this.#nodeId)).get("log.cleanup.policy") ??
       configs.of(BROKER, "").get("log.cleanup.policy");
-    if (isInternalTopic(name) || policy?.includes("delete") === false) {
+    const isDeletable = policy?.includes("delete") ?? !hasStaticCompaction(this.#disk, this.#path);
+    if (isInternalTopic(name) || !isDeletable) {
       throw new Error(
         `Topic ${name} is compacted or internal, so its oldest records may be current state. ` +
           "Choose another topic, or enlarge the volume.",
       );
     }
 
-    return { partitions: topic.partitions, isPolicyUnknown: policy === undefined };
+    return { partitions: topic.partitions, hasStaticPolicy: policy === undefined };
   }
 }
