@@ -73,7 +73,7 @@ test("a new replica follows the leader's retention, but as the leader counts fro
   }));
 
 const topics = {
-  hour: { "retention.ms": "3600000" },
+  hour: { "retention.ms": "3600000", "segment.ms": "3600000" },
   quarter: { "retention.ms": String(90 * DAY_MS) },
   decade: { "retention.ms": String(3_650 * DAY_MS) },
   forever: { "retention.ms": "-1" },
@@ -103,8 +103,8 @@ test("offsets last as long as their topic's records, from 7 days up to a year", 
     for (const [day, expected] of [
       [6, "decade,forever,hour,quarter,table"],
       [8, "decade,forever,quarter,table"],
-      [89, "decade,forever,quarter,table"],
-      [91, "decade,forever,table"],
+      [96, "decade,forever,quarter,table"],
+      [98, "decade,forever,table"],
       [364, "decade,forever,table"],
       [366, ""],
     ] as const) {
@@ -112,6 +112,22 @@ test("offsets last as long as their topic's records, from 7 days up to a year", 
       assert.equal(await committedTopics(), expected, `day ${day}`);
     }
     assert.deepEqual(await kafka.admin().listGroups(), []);
+  }));
+
+test("an idle group keeps its offset while a segment holds records that it has processed", () =>
+  withDays({}, async (kafka, jumpTo) => {
+    const [admin, producer] = [kafka.admin(), kafka.producer()];
+    const partition = { topic: "events", partition: 0 };
+    await producer.send({ ...partition, value: "processed" });
+    await admin.alterConsumerGroupOffsets("job", [{ ...partition, offset: 1 }]);
+    await jumpTo(6.9);
+    await producer.send({ ...partition, value: "new" });
+
+    await jumpTo(13.8);
+    assert.equal((await admin.listOffsets([{ ...partition, spec: "earliest" }]))[0]!.offset, 0);
+    assert.equal((await admin.listConsumerGroupOffsets("job"))[0]?.offset, 1);
+    await jumpTo(14.1);
+    assert.deepEqual(await admin.listConsumerGroupOffsets("job"), []);
   }));
 
 test("offsets.retention.minutes applies to all topics, even if it is set to its default", () =>

@@ -100,8 +100,10 @@ export class ClusterConfigs {
     const layers = [broker, clusterDefault, staticConfig];
     if (layers.some((layer) => layer.has("offsets.retention.minutes"))) return configuredMs;
 
-    const { cleanupPolicy, retentionMs } = this.topic(topic);
-    const recordsMs = cleanupPolicy.includes("delete") && retentionMs >= 0 ? retentionMs : Infinity;
+    const { cleanupPolicy, retentionMs, segmentMs } = this.topic(topic);
+    const isDeleted = cleanupPolicy.includes("delete") && retentionMs >= 0;
+    // A record stays until the newest record of its segment expires.
+    const recordsMs = isDeleted ? retentionMs + segmentMs : Infinity;
     return Math.max(configuredMs, Math.min(recordsMs, OFFSETS_RETENTION_MS_MAX));
   }
 

@@ -217,7 +217,8 @@ export const groupConfigs = {
     state: "has-effect",
     doc:
       "Retention time of committed offsets for a group that has no members. If this is not set, " +
-      "offsets last as long as their topic keeps records, at least 7 days and at most a year.",
+      "offsets last as long as their topic can keep a record (retention.ms plus segment.ms), " +
+      "at least 7 days and at most a year.",
   },
   "offsets.topic.compression.codec": {
     type: "int",
