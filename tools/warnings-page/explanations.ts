@@ -63,8 +63,8 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "Check the ACLs of the new subject. Give each client identity its own file.",
   ],
   NARU_MONITOR_INCOMPLETE: [
-    "The lag monitor lacks a permission or `node:sqlite`, or has reached its group limit.",
-    "Grant the permission, upgrade Node.js, or raise the limit.",
+    "The lag monitor lacks a permission, or has reached its group limit.",
+    "Grant the permission, or raise the limit.",
   ],
   NARU_NEST_GLOBAL_ENHANCER_FAILED: [
     "A request-scoped global guard, interceptor, pipe or filter could not be constructed for a record.",
