@@ -66,6 +66,23 @@ for (const options of guarantees) {
     }));
 }
 
+test("a backlog misses no row of a table that several partitions write", () =>
+  StreamsFixture.run(1, async (fixture) => {
+    await fixture.kafka.admin().createTopic({ name: prices.name, numPartitions: 3 });
+    const startMs = fixture.sim.clock.nowMs() - 60_000;
+    const records = Array.from({ length: 1_500 }, (_, at) => [
+      { topic: prices, partition: at % 3, value: `item${at}:1`, timestamp: startMs + 2 * at },
+      { topic: input, key: `item${at}`, value: "order", timestamp: startMs + 2 * at + 1 },
+    ]);
+    await fixture.kafka.producer().send(records.flat());
+
+    await using _ = await fixture.start(pricedOrders(), { bufferedRecordsPerPartition: 100 });
+    await fixture.sim.clock.after(5_000);
+
+    const results = await fixture.results();
+    assert.equal(results.filter((each) => each.endsWith("=1")).length, 1_500);
+  }));
+
 test("a quiet table delays orders by under a second, also with timestamps in the future", () =>
   withPrices(async (fixture) => {
     await using _ = await fixture.start(pricedOrders());

@@ -145,6 +145,17 @@ test("start fails with NAMES_SHIFTED if an unnamed store gets a name, until its 
     await fixture.start(named);
   }));
 
+test("the changelog of a table that is now restored from its topic does not shift names", () =>
+  StreamsFixture.run(1, async (fixture) => {
+    const builder = new StreamsBuilder();
+    const table = builder.table(input);
+    builder.stream(output).join(table, () => "");
+    await (await fixture.start(builder)).close();
+
+    table.toStream().groupByKey().count({ store: "counts" });
+    await fixture.start(builder, { topologyOptimization: "all" });
+  }));
+
 test("start waits for members with another assignor to leave, and warns once", () =>
   StreamsFixture.run(1, async (fixture) => {
     const java = fixture.kafka.consumer({

@@ -167,7 +167,7 @@ export class RecordDelivery<R extends AnyRecord> {
       );
     }
     this.#isLooping = true;
-    const { until } = options;
+    const until = (["end", "stable"] as const).find((each) => each === options.until);
     if (until !== undefined) {
       this.#boundedLoop = Promise.withResolvers();
       this.#reader.isDeliveryStopped = false;

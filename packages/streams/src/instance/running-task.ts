@@ -28,7 +28,7 @@ interface Input extends TopicPartition {
 export class RunningTask {
   readonly task: Task;
   readonly horizons: RunningHorizons;
-  readonly tableWait: TableWait<Input>;
+  readonly tableWait: TableWait;
   readonly readsRepartition: boolean;
   /** When its caches were last flushed, on the monotonic clock. */
   lastFlushMs = -Infinity;
@@ -66,12 +66,12 @@ export class RunningTask {
       })),
     );
     this.tableWait = new TableWait({
-      task: this.task,
       inputs: this.#inputs,
       tablesOf: (topic) =>
         parts.host.settings.maxTaskIdleMs < 0 ? [] : parts.layout.flow.tablesOf(topic),
-      progressOf: (input) => parts.inputProgress.at(input, this.#processedOffset(input) ?? 0),
+      progressOf: (input) => parts.inputProgress.at(input, consumer.position(input) ?? 0),
       endOffsetOf: (input) => (consumer.position(input) ?? 0) + (consumer.currentLag(input) ?? 0),
+      isFull: (input) => this.#isFull(input),
       nowMs: parts.host.nowMs,
     });
     consumer.resume(...this.#inputs);
@@ -184,8 +184,8 @@ export class RunningTask {
     do {
       if (!pipeline.step()) {
         this.#hasPunctuated = false;
-        const queue = hasInput && this.tableWait.awaited === undefined ? task.process() : undefined;
-        if (queue === undefined) break;
+        const queue = this.tableWait.choose(hasInput ? task.nextQueue : undefined);
+        if (queue === undefined || task.process(queue) === undefined) break;
         if (queue.size === 0) hasInput = this.#mayProcess();
       }
       hasWorked = true;
@@ -261,7 +261,7 @@ export class RunningTask {
     return input.queue.inFlight[0]?.offset ?? input.queue.firstOffset ?? position;
   }
 
-  #isFull({ queue }: Input): boolean {
+  #isFull({ queue }: Pick<Input, "queue">): boolean {
     return queue.size > this.#parts.host.settings.bufferedRecordsPerPartition;
   }
 

@@ -24,6 +24,6 @@ export interface StoreSpec extends Serdes {
   readonly logsHeaders?: true;
 }
 
-export function changelogTopic(applicationId: string, { name }: StoreSpec): string {
+export function changelogTopic(applicationId: string, { name }: Pick<StoreSpec, "name">): string {
   return `${applicationId}-${name}-changelog`;
 }

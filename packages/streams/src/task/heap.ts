@@ -14,6 +14,11 @@ export class Heap<Item extends { readonly time: number }> {
     items[at] = item;
   }
 
+  remove(item: Item): void {
+    if (item === this.#items[0]) return void this.pop();
+    for (const each of this.#items.splice(0)) if (each !== item) this.push(each);
+  }
+
   pop(): Item | undefined {
     const items = this.#items;
     const first = items[0];

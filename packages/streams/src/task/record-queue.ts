@@ -31,6 +31,8 @@ export class RecordQueue {
   #reachedTime = -1;
   #runCount = 0;
   #runLowestTime = Infinity;
+  /** The queued records whose timestamps are lower than all later ones, in offset order. */
+  #lowest: InputRecord[] | undefined;
 
   constructor(reader: SourceReader, forward: Process, partitionTime: number) {
     this.reader = reader;
@@ -63,9 +65,25 @@ export class RecordQueue {
     return Math.max(this.#reachedTime, Math.min(...run.map(({ timestamp }) => timestamp)));
   }
 
+  /** The lowest timestamp of the queued records, or Infinity. It needs `trackLowestTime`. */
+  get lowestTime(): number {
+    return this.#lowest?.[0]?.timestamp ?? Infinity;
+  }
+
+  trackLowestTime(): void {
+    this.#lowest ??= [];
+  }
+
   add(records: readonly InputRecord[]): void {
     if (records.length > 0) this.#batches.push(records);
     this.#size += records.length;
+
+    const lowest = this.#lowest;
+    if (lowest === undefined) return;
+    for (const record of records) {
+      while (lowest.length > 0 && lowest.at(-1)!.timestamp >= record.timestamp) lowest.pop();
+      lowest.push(record);
+    }
   }
 
   /** Deserializes the next record, skipping dropped ones. Returns whether there is a new head. */
@@ -106,6 +124,7 @@ export class RecordQueue {
   }
 
   #shift(): void {
+    if (this.#lowest?.[0] === this.#batches[0]![this.#index]) this.#lowest!.shift();
     this.#size -= 1;
     this.#index += 1;
     if (this.#index < this.#batches[0]!.length) return;

@@ -70,7 +70,7 @@ export class Task {
     host.metrics["task-created-total"] += 1;
   }
 
-  /** The queue whose first record is processed next. */
+  /** The queue whose first record has the lowest timestamp. */
   get nextQueue(): RecordQueue | undefined {
     return this.#readyQueues.peek();
   }
@@ -82,14 +82,14 @@ export class Task {
   }
 
   /**
-   * Starts to process the queued record with the lowest timestamp, and returns its queue. Returns
-   * undefined if there is no record, or if the pipeline must first continue earlier work.
+   * Starts to process the first record of a queue, and returns that queue. Returns undefined if
+   * there is no record, or if the pipeline must first continue earlier work.
    */
-  process(): RecordQueue | undefined {
+  process(queue = this.nextQueue): RecordQueue | undefined {
     const { first, last, acceptsInput } = this.pipeline;
-    const queue = acceptsInput ? this.#readyQueues.pop() : undefined;
-    if (queue === undefined) return undefined;
+    if (queue === undefined || !acceptsInput) return undefined;
 
+    this.#readyQueues.remove(queue);
     if (first !== last) queue.markInFlight();
     const record = queue.take();
     this.horizons.onRecord(record);

@@ -2,6 +2,7 @@ import type { Admin, TopicDescription, TopicPartition } from "@naru/client";
 import { createWithFirstAccepted, isRecreated } from "@naru/client/parts";
 import { ProtocolError } from "@naru/protocol";
 import { advise, messageOf } from "@naru/runtime";
+import { changelogTopic } from "../state/store-spec.ts";
 import { codeOf, throwInvalidTopology, StreamsError } from "../streams-error.ts";
 import { isInMemory, type TaskHost } from "../task/task-host.ts";
 import { isGenerated } from "../topology/graph.ts";
@@ -180,15 +181,21 @@ export class TopicLayout {
 
   /** Throws NAMES_SHIFTED if a missing topic may be the new name of an unused generated one. */
   async #checkShiftedNames(missing: readonly InternalTopic[]): Promise<void> {
-    const { applicationId } = this.#host.settings;
+    const { plan, settings } = this.#host;
+    const { applicationId } = settings;
     const needed = missing
       .filter(({ name, changelogOf }) => isGenerated(name) || changelogOf !== undefined)
       .map(({ name }) => name);
     if (needed.length === 0) return;
 
     const all = (await this.#admin.listTopics()).map(({ name }) => name);
+    // A store that is now restored from its source topic may have left its changelog behind.
+    const own = [
+      ...this.internal.map(({ name }) => name),
+      ...plan.restoredFrom.keys().map((name) => changelogTopic(applicationId, { name })),
+    ];
     const unused = all
-      .filter((topic) => isGenerated(topic) && !this.internal.some(({ name }) => name === topic))
+      .filter((topic) => isGenerated(topic) && !own.includes(topic))
       .filter((topic) => needed.some(isGenerated) || topic.endsWith("-changelog"))
       .filter((topic) => possibleOwners(topic, all).includes(applicationId));
     if (unused.length === 0) return;
