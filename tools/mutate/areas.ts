@@ -94,7 +94,11 @@ export const areas: Readonly<Record<string, readonly string[]>> = {
   "schema-deletion": ["packages/schema-registry/src/registry/deletion.ts"],
   "monitor-history": ["packages/monitor/src/node/history-tables.ts"],
   "lab-cleanup": ["packages/lab/src/{cluster/lab-topics,open-messaging/disk-guard}.ts"],
-  "listener-offsets": ["packages/listener/src/{dead-letters/redrive-claim,share/start-offsets}.ts"],
+  "listener-offsets": [
+    "packages/listener/src/dead-letters/redrive-claim.ts",
+    "packages/listener/src/share/await-start-offsets.ts",
+    "packages/client/src/share/start-offsets.ts",
+  ],
   "console-deletion": ["packages/console/src/handlers/{groups,topics}.ts"],
   "cli-schemas": ["packages/cli/src/schema-registry/schema-commands.ts"],
   "kafka-acls": ["packages/cli/src/kafka-tools/kafka-acls/kafka-acls.ts"],

@@ -215,7 +215,6 @@ async function shareGroup(context: ScenarioContext): Promise<void> {
   const consumer = context.kafka.shareConsumer({ groupId: context.name, topics: [topic] });
   const producer = context.kafka.producer();
 
-  // A new share group starts at the end of the log.
   let values: string[] = [];
   while (values.length === 0) {
     await producer.send({ topic, value: "job" });

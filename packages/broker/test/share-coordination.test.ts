@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
+import { clusterBehind, ShareConsumer } from "@naru/client/parts";
 import { RawSession } from "@naru/harness/security/raw-session";
 import { sample, slow } from "@naru/harness/test-size";
 import type { ApiVersionsResponse } from "@naru/protocol/messages/api-versions";
@@ -214,13 +215,18 @@ for (const compressionType of ["none", "gzip"] as const) {
     }));
 }
 
+/** Returns a member that leaves the start offsets to the broker, as Java's does. */
+function unpreparedConsumer(kafka: Kafka, id: string, name: string): ShareConsumer {
+  return new ShareConsumer(clusterBehind(kafka), { groupId: id, topics: [name] });
+}
+
 test(
   "earliest applies once it is acknowledged, even if other brokers have stale metadata",
   slow,
   () =>
     inCluster({ brokers: 3 }, async ({ cluster, kafka, raw }) => {
       const consume = async (id: string): Promise<string> => {
-        await using consumer = kafka.shareConsumer({ groupId: id, topics: ["backlog"] });
+        await using consumer = unpreparedConsumer(kafka, id, "backlog");
         return (await consumer.poll({ timeoutMs: 20_000 }))
           .map(({ value }) => String(value))
           .join();
@@ -251,13 +257,10 @@ test("a share group starts at the latest offset while the controller is unreacha
   inCluster({ brokers: 3 }, async ({ cluster, kafka }) => {
     const producer = kafka.producer();
     await producer.send({ topic, value: "old" });
-    await using first = kafka.shareConsumer({
-      groupId: "creates-the-internal-topics",
-      topics: [topic],
-    });
+    await using first = unpreparedConsumer(kafka, "creates-the-internal-topics", topic);
     await first.poll({ timeoutMs: 5_000 });
     cluster.disconnect([1, 2, 3], ["controller"]);
-    await using consumer = kafka.shareConsumer({ groupId, topics: [topic] });
+    await using consumer = unpreparedConsumer(kafka, groupId, topic);
     const polled = consumer.poll({ timeoutMs: 120_000 });
     await cluster.runtime("test").clock.after(1_000);
     await producer.send({ topic, value: "new" });

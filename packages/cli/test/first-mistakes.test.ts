@@ -37,7 +37,7 @@ for (const [receiver, name, hint] of [
   ["consumer", "readUncommitted", 'Use isolationLevel: "read_committed" or "read_uncommitted".'],
   ["consumer", "topic", "Use topics"],
   ["consumer", "brokers", "Set bootstrapServers in new Kafka()."],
-  ["shareConsumer", "fromBeginning", "Set share.auto.offset.reset=earliest"],
+  ["shareConsumer", "fromBeginning", 'Use autoOffsetReset: "earliest" or "latest"'],
   ["listen", "autoOffsetReset", NESTED_RESET],
   ["listen", "fromBeginning", FROM_BEGINNING],
   ["listen", "partitionsConsumedConcurrently", "Use concurrency."],

@@ -1,8 +1,6 @@
 // Runs in virtual time. The conformance suite "client-share" runs the scenarios on Apache Kafka.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Kafka } from "@naru/client";
-import { silentLogger } from "@naru/runtime";
 import { onShareCluster } from "./share-cluster.ts";
 import { formatDeliveries, numbers, take } from "@naru/harness/share-queue";
 import { sample, slow } from "@naru/harness/test-size";
@@ -152,27 +150,3 @@ for (const seed of sample([1, 2])) {
       seed,
     ));
 }
-
-test("a group-level setting is rejected as an option, and a conflicting client default is logged", () =>
-  onShareCluster(1, async (queue, cluster) => {
-    await queue.create(["a"]);
-    const consumer = { isolationLevel: "read_committed", autoOffsetReset: "earliest" } as const;
-    assert.throws(
-      () => queue.consumer(consumer as object),
-      /Set share.auto.offset.reset[^]*Set share.isolation.level/,
-    );
-    const warnings: string[] = [];
-    const logger = { ...silentLogger, warn: (line: string) => void warnings.push(line) };
-    const { bootstrapServers } = cluster;
-    await using kafka = new Kafka({
-      bootstrapServers,
-      runtime: cluster.runtime("other"),
-      consumer,
-      logger,
-    });
-    await take(kafka.shareConsumer({ groupId: "jobs", topics: ["jobs"] }), 1);
-    await queue.until(() =>
-      warnings.join().includes("isolationLevel=read_committed does not apply"),
-    );
-    assert.doesNotMatch(warnings.join(), /autoOffsetReset/);
-  }));

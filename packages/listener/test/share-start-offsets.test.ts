@@ -6,30 +6,9 @@ import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListeners } from "@naru/listener";
 import { ProtocolError } from "@naru/protocol";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import { awaitStartOffsets, setStartOffsets } from "../src/share/start-offsets.ts";
+import { awaitStartOffsets } from "../src/share/await-start-offsets.ts";
 
 const group = { groupId: "g", topics: ["t"] };
-
-async function startsOf(kafka: Kafka): Promise<string[]> {
-  const offsets = await kafka.admin().listShareGroupOffsets("g");
-  return offsets.map(({ topic, partition, startOffset }) => `${topic}-${partition}@${startOffset}`);
-}
-
-test("a share group starts before an open transaction, and its progress is never reset", () =>
-  withSimulatedBroker(2, async (sim, kafka) => {
-    const record = { topic: "t", partition: 1, value: "" };
-    await kafka.producer().send([record, record, record]);
-    await (await kafka.producer({ transactionalId: "open" }).beginTransaction()).send(record);
-    assert.deepEqual(await setStartOffsets(kafka, group, "latest"), []);
-    assert.deepEqual(await startsOf(kafka), ["t-0@0", "t-1@3"]);
-
-    const both = { ...group, topics: ["t", "new"] };
-    assert.deepEqual(await setStartOffsets(kafka, both, "earliest"), ["new"]);
-    const beganMs = sim.clock.monotonicMs();
-    assert.deepEqual(await setStartOffsets(kafka, both, "latest"), []);
-    assert.ok(sim.clock.monotonicMs() - beganMs < 700, "it waited for a topic that exists");
-    assert.deepEqual(await startsOf(kafka), ["new-0@0", "t-0@0", "t-1@3"]);
-  }));
 
 test("only a new share group gets the defaults of a consumer", () =>
   withSimulatedBroker(1, async (sim, kafka) => {

@@ -1,4 +1,5 @@
-import { Kafka, type ConsumerOptions } from "@naru/client";
+import { Kafka, type ConsumerOptions, type ShareConsumerOptions } from "@naru/client";
+import { clusterBehind, ShareConsumer } from "@naru/client/parts";
 import * as dropIn from "@naru/kafkajs";
 import { KafkaListeners } from "@naru/listener";
 import { silentLogger } from "@naru/runtime";
@@ -59,14 +60,16 @@ const withPlatformatic: StartService = async ({ bootstrapServers, groupId, from,
 const fromEnd = { autoOffsetReset: "latest" } as const;
 
 const withConsumer =
-  (options: ConsumerOptions | "share"): StartService =>
+  (
+    options: ConsumerOptions | ((kafka: Kafka, group: ShareConsumerOptions) => ShareConsumer),
+  ): StartService =>
   async ({ bootstrapServers, groupId, from, to, handle }) => {
     const kafka = new Kafka({ bootstrapServers, logger: silentLogger });
     const producer = kafka.producer();
     const group = { groupId, topics: [from] };
     const consumer =
-      options === "share"
-        ? kafka.shareConsumer(group)
+      typeof options === "function"
+        ? options(kafka, group)
         : kafka.consumer({ ...options, ...group, ...fromEnd });
     const loop = consumer.forEach(({ key, value }) =>
       handle(() => producer.send({ topic: to, key, value })),
@@ -94,12 +97,22 @@ const withListener =
     );
   };
 
+/** Like Java's share consumer, it leaves the start offsets of its group to the broker. */
+export const unpreparedShareConsumer = withConsumer((kafka, group) => {
+  const cluster = clusterBehind(kafka);
+  const consumer = new ShareConsumer(cluster, group);
+  cluster.clients.add(consumer);
+  return consumer;
+});
+
 /** The same service with each of Naru's clients. None waits until it has joined its group. */
 export const naruServices = {
   "the drop-in": withKafkaJs(dropIn),
   "Naru's consumer": withConsumer({ groupProtocol: "classic" }),
   "Naru's consumer with the consumer protocol": withConsumer({ groupProtocol: "consumer" }),
-  "Naru's share consumer": withConsumer("share"),
+  "Naru's share consumer": withConsumer((kafka, group) =>
+    kafka.shareConsumer({ ...group, ...fromEnd }),
+  ),
   "Naru's listener": withListener({}),
   "Naru's share listener": withListener({ groupType: "share" }),
 };

@@ -2,18 +2,18 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { startLongTimeoutBroker, assertTimesOut } from "./long-timeouts.ts";
-import { billingOptions, services } from "./services.ts";
+import { billingOptions, services, unpreparedShareConsumer } from "./services.ts";
 
 const topics = ["orders", "invoices"];
 const book = { topic: "orders", value: "book" };
 
-for (const name of [
-  "KafkaJS",
-  "Naru's consumer with the consumer protocol",
-  "Naru's share consumer",
-] as const) {
-  const start = services[name];
+const protocolConsumer = "Naru's consumer with the consumer protocol";
 
+for (const [name, start] of Object.entries({
+  KafkaJS: services.KafkaJS,
+  [protocolConsumer]: services[protocolConsumer],
+  "a share consumer that does not prepare its group": unpreparedShareConsumer,
+})) {
   test(`${name}: a skipped record fails the wait, even after later commits`, async () => {
     await using broker = await startLongTimeoutBroker({ topics });
     await broker.send(book);

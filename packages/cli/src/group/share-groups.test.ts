@@ -51,6 +51,15 @@ test("the console share consumer applies share properties and rejects consumer p
   assert.equal((await consume()).out, "Delivery:2\tb\nDelivery:2\tc\n");
 });
 
+test("the console share consumer does not configure a new group", async () => {
+  const { rig } = await queue();
+  const group = "--bootstrap-server localhost:9092 --group new";
+
+  const line = `${group} --topic jobs --timeout-ms 5000`;
+  assert.equal((await rig.kafkaTool("kafka-console-share-consumer", line)).out, "");
+  assert.doesNotMatch((await rig.kafkaTool("kafka-configs", `${group} --describe`)).out, /share\./);
+});
+
 test("the console share consumer fails if a broker error ends the read", async () => {
   const { rig } = await queue();
   await rig.line("group reset-offsets classic --topic jobs --to earliest");

@@ -403,6 +403,21 @@ export interface ShareConsumerKeyOptions {
    */
   readonly groupId?: string | undefined;
   /**
+   * Where the group starts in a partition that it has not read: earliest, latest or
+   * by_duration:<ISO 8601 duration>. It is written to the group's share.auto.offset.reset. The
+   * default applies only to a new group.
+   *
+   * Kafka: `auto.offset.reset`. Default: `earliest`.
+   */
+  readonly autoOffsetReset?: string | undefined;
+  /**
+   * With read_committed, the group skips the records of aborted transactions. It is written to
+   * the group's share.isolation.level. The default applies only to a new group.
+   *
+   * Kafka: `isolation.level`. Default: `read_committed`.
+   */
+  readonly isolationLevel?: "read_uncommitted" | "read_committed" | undefined;
+  /**
    * With implicit, a record is accepted when the handler of forEach has finished, or when the
    * next record is requested. With explicit, a record stays locked until the application
    * accepts, releases or rejects it. Iteration requires this option.

@@ -4,6 +4,19 @@ import { consumerConfigs } from "./consumer-configs.ts";
 /** The keys of a share consumer (KIP-932). */
 export const shareConsumerConfigs = {
   "group.id": { ...consumerConfigs["group.id"], doc: "Share group to join. Required." },
+  "auto.offset.reset": {
+    ...consumerConfigs["auto.offset.reset"],
+    doc:
+      "Where the group starts in a partition that it has not read: earliest, latest or " +
+      "by_duration:<ISO 8601 duration>. It is written to the group's share.auto.offset.reset. " +
+      "The default applies only to a new group.",
+  },
+  "isolation.level": {
+    ...consumerConfigs["isolation.level"],
+    doc:
+      "With read_committed, the group skips the records of aborted transactions. It is written " +
+      "to the group's share.isolation.level. The default applies only to a new group.",
+  },
   "share.acknowledgement.mode": {
     ...consumerConfigs["share.acknowledgement.mode"],
     state: "has-effect",

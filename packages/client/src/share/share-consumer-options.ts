@@ -30,12 +30,6 @@ export interface ShareSettings extends ConfigValues<typeof shareConsumerConfigs>
   readonly listenerLogger?: Logger | undefined;
 }
 
-/** Consumer options that a share group takes from its configuration on the broker. */
-export const groupConfigOptions = [
-  { option: "autoOffsetReset", key: "share.auto.offset.reset" },
-  { option: "isolationLevel", key: "share.isolation.level" },
-] as const;
-
 const SOURCE = "share consumer options";
 const NO_OFFSETS = "A share group acknowledges records instead of committing offsets.";
 const BROKER_ASSIGNS = "The group coordinator assigns the partitions.";
@@ -43,8 +37,6 @@ const NO_OWNERSHIP = "Members of a share group do not own partitions. Use onAssi
 
 /** Options of a consumer that a share consumer rejects, with the reason or the alternative. */
 const consumerOnlyOptions = {
-  autoOffsetReset: "Set share.auto.offset.reset in the group's configuration.",
-  isolationLevel: "Set share.isolation.level in the group's configuration.",
   sessionTimeoutMs: "Set share.session.timeout.ms in the group's configuration.",
   heartbeatIntervalMs: "Set share.heartbeat.interval.ms in the group's configuration.",
   enableAutoCommit: NO_OFFSETS,
@@ -91,7 +83,7 @@ export function shareSettings(options: ShareConsumerOptions<string | Topic>): Sh
 
 function shareOptionHint(name: string): string | undefined {
   if (name !== "fromBeginning") return connectionHint(name);
-  return "Set share.auto.offset.reset=earliest in the group's configuration.";
+  return 'Use autoOffsetReset: "earliest" or "latest".';
 }
 
 /** Returns the consumer defaults of a `Kafka` that also apply to its share consumers. */

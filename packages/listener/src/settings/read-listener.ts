@@ -4,7 +4,7 @@ import { isErrorNamed } from "@naru/runtime";
 import { locateModule } from "@naru/runtime/node";
 import type { BatchOptions } from "../listener-batch.ts";
 import type { ListenerOptions, ListenerTopics } from "../listener-options.ts";
-import { shareConsumerOptions } from "../share/share-group-setup.ts";
+import { shareConsumerOptions } from "../share/share-consumer-options.ts";
 import { findConflicts, findShareConflicts, noRetryTopicsReason } from "./conflicts.ts";
 import { listenerRules } from "./listener-rules.ts";
 import {

@@ -1,4 +1,5 @@
 import type { TopicPartition } from "@naru/client";
+import { clusterBehind, prepareShareGroup } from "@naru/client/parts";
 import type { Delivery } from "../delivery/delivery.ts";
 import type { ListenerLoad, PartitionLag, StoppedPartition } from "../listener-state.ts";
 import {
@@ -6,8 +7,8 @@ import {
   type Container,
   type PartitionState,
 } from "../membership/listener-container.ts";
+import { shareConsumerOptions } from "./share-consumer-options.ts";
 import type { ShareContainerOptions } from "./share-deliveries.ts";
-import { prepareShareGroup } from "./share-group-setup.ts";
 import { ShareListenerConsumer } from "./share-listener-consumer.ts";
 
 /** Feeds a listener from a share group. It can be started again after it was closed. */
@@ -15,7 +16,8 @@ export class ShareContainer implements Container {
   isPaused = false;
   readonly #options: ShareContainerOptions;
   #consumer: ShareListenerConsumer | undefined;
-  #closeCount = 0;
+  /** Replaced at each close. */
+  #closing = new AbortController();
 
   constructor(options: ShareContainerOptions) {
     this.#options = options;
@@ -44,22 +46,21 @@ export class ShareContainer implements Container {
 
   async start(): Promise<void> {
     const { kafka, consumer, limits, name } = this.#options;
-    const closeCount = this.#closeCount;
+    const { signal } = this.#closing;
     const [unstartedTopics] = await Promise.all([
-      prepareShareGroup(kafka, consumer, () => closeCount !== this.#closeCount),
+      prepareShareGroup(clusterBehind(kafka), { ...shareConsumerOptions(kafka, consumer), signal }),
       limits.refresh(),
       this.#consumer?.closed,
     ]);
 
-    if (closeCount === this.#closeCount) {
+    if (!signal.aborted) {
       if (this.#consumer === undefined || this.#consumer.closed !== undefined) {
         this.#consumer = new ShareListenerConsumer(this.#options, unstartedTopics);
         this.#consumer.setPaused(this);
       }
       await this.#consumer.started;
     }
-    if (closeCount !== this.#closeCount)
-      throw new Error(`listener ${name}: closed before it had started.`);
+    if (signal.aborted) throw new Error(`listener ${name}: closed before it had started.`);
     if (this.failure !== undefined) throw this.failure;
   }
 
@@ -99,7 +100,8 @@ export class ShareContainer implements Container {
   }
 
   async close({ timeoutMs = CLOSE_TIMEOUT_MS } = {}): Promise<void> {
-    this.#closeCount += 1;
+    this.#closing.abort();
+    this.#closing = new AbortController();
     await this.#consumer?.close(timeoutMs);
   }
 

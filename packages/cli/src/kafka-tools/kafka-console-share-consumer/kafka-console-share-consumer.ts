@@ -1,4 +1,5 @@
 import type { ShareConsumerOptions } from "@naru/client";
+import { clusterBehind, ShareConsumer, shareDefaults } from "@naru/client/parts";
 import { LinkedAbortController } from "@naru/runtime";
 import type { Io } from "../../io.ts";
 import { connectKafka, type Services } from "../../services.ts";
@@ -42,10 +43,19 @@ async function run(options: ToolOptions, services: Services, io: Io): Promise<nu
   properties.delete("share.acquire.mode");
   const settings = clientSettings(properties, "consumer", io);
 
+  for (const key of ["auto.offset.reset", "isolation.level"]) {
+    if (!properties.has(key)) continue;
+    throw new Error(
+      `${key} does not apply to a share group. Set share.${key} in the group's configuration.`,
+    );
+  }
+
   const kafka = await connectKafka(services, server, settings);
 
   try {
-    const consumer = kafka.shareConsumer({
+    // Like Kafka's tool, and unlike kafka.shareConsumer, it does not configure the group.
+    const consumer = new ShareConsumer(clusterBehind(kafka), {
+      ...shareDefaults(settings),
       ...settings.consumer,
       groupId: options.text("group") ?? properties.get("group.id") ?? NAME,
       topics: [topic],

@@ -1,15 +1,28 @@
-import type { ConsumerOptions, Kafka, ShareConsumerOptions } from "@naru/client";
-import { groupConfigOptions, isRetriable, shareDefaults } from "@naru/client/parts";
 import { ProtocolError } from "@naru/protocol";
 import { messageOf } from "@naru/runtime";
-import { autoCreate, isNewGroup, logExistingRecords, setStartOffsets } from "./start-offsets.ts";
+import { Admin } from "../admin/admin.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import { isRetriable } from "../retry.ts";
+import {
+  autoCreate,
+  isNewGroup,
+  logExistingRecords,
+  setStartOffsets,
+  type Group,
+} from "./start-offsets.ts";
 
 const RETRY_MS = 1_000;
+
+/** Consumer options that a share group takes from its configuration on the broker. */
+const groupConfigOptions = [
+  { option: "autoOffsetReset", key: "share.auto.offset.reset" },
+  { option: "isolationLevel", key: "share.isolation.level" },
+] as const;
 
 /** A key of the group's configuration. */
 interface GroupConfig {
   readonly key: string;
-  /** Undefined if the listener may not read it. */
+  /** Undefined if the member may not read it. */
   readonly value: string | undefined;
   /** Whether an option or the group's own configuration sets the value. */
   readonly isChosen: boolean;
@@ -20,88 +33,71 @@ interface GroupOption {
   readonly option: string;
   readonly key: string;
   readonly value: string | undefined;
-  /** Whether the listener starts if it cannot apply the value. */
+  /** Whether the member starts if it cannot apply the value. */
   readonly mayDiffer: boolean;
 }
 
-/** Returns the options of a listener's share consumer. */
-export function shareConsumerOptions(
-  kafka: Kafka,
-  consumer: ConsumerOptions,
-): ShareConsumerOptions {
-  const { autoOffsetReset: _reset, isolationLevel: _level, ...otherOptions } = consumer;
-  const configured = Object.entries(otherOptions).filter(([, value]) => value !== undefined);
-  return {
-    ...shareDefaults(kafka.defaults.consumer),
-    // An expired lock would use up a delivery attempt. handlerTimeoutMs limits a handler instead.
-    maxLockRenewalMs: Number.MAX_SAFE_INTEGER,
-    ...(Object.fromEntries(configured) as typeof otherOptions as ShareConsumerOptions),
-    shareAcknowledgementMode: "explicit",
-  };
-}
-
 /**
- * Applies the listener's options to the group's configuration, and sets missing start offsets.
+ * Applies a member's options to the group's configuration, and sets missing start offsets.
  * A new group also gets a consumer's defaults. Returns the topics in which the group could still
  * skip new records. Waits through an outage, because a new group must not join unprepared.
  */
-export async function prepareShareGroup(
-  kafka: Kafka,
-  consumer: ConsumerOptions,
-  isClosed: () => boolean,
-): Promise<string[]> {
-  while (!isClosed()) {
+export async function prepareShareGroup(cluster: Cluster, group: Group): Promise<string[]> {
+  const { groupId, signal } = group;
+  for (;;) {
     try {
-      return await prepare(kafka, consumer);
+      return await prepare(cluster, group);
     } catch (error) {
-      if (isClosed()) break;
+      if (signal.aborted) return [];
       if (!isRetriable(error)) throw error;
 
-      const { groupId } = shareConsumerOptions(kafka, consumer);
-      kafka.logger.warn(`share group ${groupId}: cannot start yet. Retrying. ${messageOf(error)}`);
-      await kafka.runtime.clock.after(RETRY_MS);
+      cluster.logger.warn(
+        `share group ${groupId}: cannot start yet. Retrying. ${messageOf(error)}`,
+      );
+      await cluster.runtime.clock.after(RETRY_MS, signal).catch(() => {});
     }
   }
-  return [];
 }
 
-async function prepare(kafka: Kafka, consumer: ConsumerOptions): Promise<string[]> {
-  const group = shareConsumerOptions(kafka, consumer);
-  const { groupId } = group;
+async function prepare(cluster: Cluster, group: Group): Promise<string[]> {
   const [isNew] = await Promise.all([
-    isNewGroup(kafka, groupId),
-    ...group.topics.map((topic) => checkReadAccess(kafka, topic)),
+    isNewGroup(cluster, group),
+    ...group.topics.map((topic) => checkReadAccess(cluster, group, topic)),
   ]);
 
   const [reset, isolation] = await Promise.all(
     groupConfigOptions.map(({ option, key }) => {
-      const value = consumer[option] ?? kafka.defaults.consumer?.[option];
       const mayDiffer = !isNew && option === "autoOffsetReset";
-      return applyGroupConfig(kafka, groupId, { option, key, value, mayDiffer });
+      return applyGroupConfig(cluster, group, { option, key, value: group[option], mayDiffer });
     }),
   );
   // The start offsets come last, because a group that has them is no longer new.
-  if (isNew && isolation?.isChosen === false) await readCommittedOnly(kafka, groupId, isolation);
-  if (isNew && reset?.isChosen === false) return startAtEarliest(kafka, group);
+  if (isNew && isolation?.isChosen === false) await readCommittedOnly(cluster, group, isolation);
+  if (isNew && reset?.isChosen === false) return startAtEarliest(cluster, group);
 
   const spec = reset?.value;
   if (spec === undefined) return [...group.topics];
   if (spec !== "earliest" && spec !== "latest") return [];
-  const unstarted = await setStartOffsets(kafka, group, spec);
+  const unstarted = await setStartOffsets(cluster, group, spec);
   return spec === "latest" ? unstarted : [];
 }
 
-async function readCommittedOnly(kafka: Kafka, name: string, config: GroupConfig): Promise<void> {
+async function readCommittedOnly(
+  cluster: Cluster,
+  group: Group,
+  config: GroupConfig,
+): Promise<void> {
+  const { groupId: name, signal } = group;
   const set = { [config.key]: "read_committed" };
   try {
-    await kafka.admin().incrementalAlterConfigs([{ type: "group", name, set }]);
+    await new Admin(cluster).incrementalAlterConfigs([{ type: "group", name, set }], { signal });
   } catch (cause) {
     if (isRetriable(cause)) throw cause;
 
     const access = config.value === undefined ? "the DescribeConfigs ACL on the group, and " : "";
     throw new Error(
       `share group ${name} is new, and would deliver aborted records, because ${config.key} ` +
-        `cannot be set. ${messageOf(cause)} The listener needs ${access}this command once: ` +
+        `cannot be set. ${messageOf(cause)} The application needs ${access}this command once: ` +
         alterCommand(name, `${config.key}=read_committed`),
       { cause },
     );
@@ -109,45 +105,49 @@ async function readCommittedOnly(kafka: Kafka, name: string, config: GroupConfig
 }
 
 /** Start offsets need only the Read ACL. The configuration also covers later partitions. */
-async function startAtEarliest(kafka: Kafka, group: ShareConsumerOptions): Promise<string[]> {
+async function startAtEarliest(cluster: Cluster, group: Group): Promise<string[]> {
   const set = { "share.auto.offset.reset": "earliest" };
-  const isConfigured = await kafka
-    .admin()
-    .incrementalAlterConfigs([{ type: "group", name: group.groupId, set }])
+  const isConfigured = await new Admin(cluster)
+    .incrementalAlterConfigs([{ type: "group", name: group.groupId, set }], {
+      signal: group.signal,
+    })
     .then(
       () => true,
       (error: Error) => (isRetriable(error) ? Promise.reject(error) : false),
     );
 
-  if (!isConfigured) await autoCreate(kafka, group);
-  const unstarted = await setStartOffsets(kafka, group, "earliest", { isRequired: !isConfigured });
-  await logExistingRecords(kafka, group);
+  if (!isConfigured) await autoCreate(cluster, group);
+  const unstarted = await setStartOffsets(cluster, group, "earliest", {
+    isRequired: !isConfigured,
+  });
+  await logExistingRecords(cluster, group);
   return isConfigured ? [] : unstarted;
 }
 
-/** Joining needs only the Describe ACL, so a missing Read ACL would show only after `start`. */
-async function checkReadAccess(kafka: Kafka, topic: string): Promise<void> {
-  const description = await kafka
-    .admin()
-    .describeTopic(topic, { includeAuthorizedOperations: true })
+/** Joining needs only the Describe ACL, so only a fetch would show a missing Read ACL. */
+async function checkReadAccess(cluster: Cluster, { signal }: Group, topic: string): Promise<void> {
+  const description = await new Admin(cluster)
+    .describeTopic(topic, { includeAuthorizedOperations: true, signal })
     // The topic may not exist yet. Joining reports any other problem.
     .catch(() => undefined);
   if (description?.authorizedOperations?.includes("read") === false) {
     throw new ProtocolError(
       "TOPIC_AUTHORIZATION_FAILED",
-      `TOPIC_AUTHORIZATION_FAILED: the listener needs the Read ACL on topic ${topic}.`,
+      `TOPIC_AUTHORIZATION_FAILED: the application needs the Read ACL on topic ${topic}.`,
     );
   }
 }
 
 /** Sets a key that the group has not set. Returns undefined if the broker lacks the key. */
 async function applyGroupConfig(
-  kafka: Kafka,
-  name: string,
+  cluster: Cluster,
+  { groupId: name, signal }: Group,
   { option, key, value, mayDiffer }: GroupOption,
 ): Promise<GroupConfig | undefined> {
   try {
-    const [config] = await kafka.admin().describeConfigs([{ type: "group", name }]);
+    const [config] = await new Admin(cluster).describeConfigs([{ type: "group", name }], {
+      signal,
+    });
     const entry = config?.entries.get(key);
     // A missing key means that share groups are unsupported. The consumer reports that on joining.
     if (entry === undefined) return undefined;
@@ -162,9 +162,13 @@ async function applyGroupConfig(
 
     if (current.isChosen) throw new Error(`The group has ${key}=${current.value}.`);
 
-    await kafka.admin().incrementalAlterConfigs([{ type: "group", name, set: { [key]: value } }]);
+    await new Admin(cluster).incrementalAlterConfigs(
+      [{ type: "group", name, set: { [key]: value } }],
+      { signal },
+    );
     return { key, value, isChosen: true };
   } catch (cause) {
+    signal.throwIfAborted();
     if (isRetriable(cause)) throw cause;
     if (value === undefined) return { key, value, isChosen: false };
 
@@ -173,7 +177,7 @@ async function applyGroupConfig(
       alterCommand(name, `${key}=${value}`);
     if (!mayDiffer) throw new Error(text, { cause });
 
-    kafka.logger.warn(text);
+    cluster.logger.warn(text);
     return { key, value: undefined, isChosen: true };
   }
 }
