@@ -30,13 +30,14 @@ function withPrices(program: (fixture: StreamsFixture) => Promise<void>): Promis
 }
 
 /** Changes the price 10 ms before each order, and returns the right results. */
-async function sendOrders({ kafka, sim }: StreamsFixture, pauseMs: number): Promise<string[]> {
+async function sendOrders({ kafka, sim }: StreamsFixture, pauseMs: number, ageMs = 0) {
   await using producer = kafka.producer();
+  const time = () => ({ timestamp: Math.floor(sim.clock.nowMs()) - ageMs });
   const expected = [];
   for (let price = 0; price < 20; price += 1) {
-    await producer.send({ topic: prices, key: "shop", value: `tea:${price}` });
+    await producer.send({ topic: prices, key: "shop", value: `tea:${price}`, ...time() });
     await sim.clock.after(10);
-    await producer.send({ topic: input, key: "tea", value: "order" });
+    await producer.send({ topic: input, key: "tea", value: "order", ...time() });
     await sim.clock.after(pauseMs);
     expected.push(`tea=${price}`);
   }
@@ -65,6 +66,36 @@ for (const options of guarantees) {
       assert.deepEqual(await fixture.results(), expected);
     }));
 }
+
+test("live orders with old event times wait for their prices", () =>
+  withPrices(async (fixture) => {
+    await using _ = await fixture.start(pricedOrders());
+    const expected = await sendOrders(fixture, 700, 2 * HOUR);
+    await fixture.sim.clock.after(2_000);
+
+    assert.deepEqual(await fixture.results(), expected);
+  }));
+
+test("a join with the stream's own count does not end the wait for another table", () =>
+  withPrices(async (fixture) => {
+    const builder = new StreamsBuilder();
+    const orders = builder.stream(input).repartition();
+    const counted = orders.leftJoin(
+      orders.groupByKey().count({ store: "counts" }),
+      (order) => order,
+    );
+    const table = builder
+      .stream(prices)
+      .map((_key, row) => row!.split(":") as [string, string], text)
+      .mapValuesAsync((price) => fixture.sim.clock.after(300).then(() => price), text)
+      .toTable({ store: "prices" });
+    counted.leftJoin(table, (_order, price) => `${price}`).to(output);
+    await using _ = await fixture.start(builder);
+
+    const expected = await sendOrders(fixture, 700);
+    await fixture.sim.clock.after(2_000);
+    assert.deepEqual(await fixture.results(), expected);
+  }));
 
 test("a backlog misses no row of a table that several partitions write", () =>
   StreamsFixture.run(1, async (fixture) => {

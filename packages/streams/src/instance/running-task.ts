@@ -70,7 +70,7 @@ export class RunningTask {
       tablesOf: (topic) =>
         parts.host.settings.maxTaskIdleMs < 0 ? [] : parts.layout.flow.tablesOf(topic),
       progressOf: (input) => parts.inputProgress.at(input, consumer.position(input) ?? 0),
-      endOffsetOf: (input) => (consumer.position(input) ?? 0) + (consumer.currentLag(input) ?? 0),
+      lagOf: (input) => consumer.currentLag(input) ?? 0,
       isFull: (input) => this.#isFull(input),
       nowMs: parts.host.nowMs,
     });
@@ -166,6 +166,7 @@ export class RunningTask {
     }
     input.serdeRetries.onSuccess();
     this.task.add(input.topic, prepared);
+    this.tableWait.onAdded(input.queue, records.at(-1)!.offset + 1);
     if (this.#isFull(input)) this.#consumer.pause(input);
   }
 

@@ -13,8 +13,8 @@ export interface TableWaitOptions {
   readonly tablesOf: (topic: string) => readonly string[];
   /** Returns how far the rows that are processed or queued are complete. */
   readonly progressOf: (table: Input) => Progress;
-  /** Returns the offset after the last record that is known to exist. */
-  readonly endOffsetOf: (stream: Input) => number;
+  /** Returns the number of offsets that are known to follow the queued records. */
+  readonly lagOf: (stream: Input) => number;
   readonly isFull: (table: Input) => boolean;
   readonly nowMs: () => number;
 }
@@ -22,8 +22,8 @@ export interface TableWaitOptions {
 interface Stream {
   readonly input: Input;
   readonly tables: readonly { readonly input: Input; completeTime: number }[];
-  /** The records before `offset` existed at `time`, whatever their timestamps are. */
-  seen: { readonly offset: number; readonly time: number };
+  /** The records before each `offset` had arrived by its `time`, whatever their timestamps are. */
+  readonly arrivals: { readonly offset: number; readonly time: number }[];
 }
 
 /**
@@ -43,8 +43,7 @@ export class TableWait {
         .filter(({ topic }) => options.tablesOf(input.topic).includes(topic))
         .map((table) => ({ input: table, completeTime: -1 }));
       for (const table of tables) table.input.queue.trackLowestTime();
-      if (tables.length > 0)
-        this.#streams.set(input.queue, { input, tables, seen: { offset: 0, time: -1 } });
+      if (tables.length > 0) this.#streams.set(input.queue, { input, tables, arrivals: [] });
     }
   }
 
@@ -55,10 +54,17 @@ export class TableWait {
     const stream = this.#streams.get(next);
     if (stream === undefined) return next;
 
-    const time = this.#timeOf(stream);
+    const { time: timestamp, firstOffset } = stream.input.queue;
+    while (stream.arrivals[0]!.offset <= firstOffset!) stream.arrivals.shift();
+    const arrivalTime = stream.arrivals[0]!.time;
+
     for (const table of stream.tables) {
       const { queue } = table.input;
-      if (queue.lowestTime <= stream.input.queue.time) return queue;
+      if (queue.lowestTime <= timestamp) return queue;
+
+      // In a backlog, the timestamp keeps the stream in step with the table's history.
+      const isFull = this.#options.isFull(table.input);
+      const time = isFull ? Math.min(timestamp, arrivalTime) : arrivalTime;
       if (time <= table.completeTime) continue;
 
       const progress = this.#options.progressOf(table.input);
@@ -67,17 +73,17 @@ export class TableWait {
 
       this.awaited = progress;
       // An older row may follow a full queue. A join with a newer row is better than a missed one.
-      return this.#options.isFull(table.input) ? queue : undefined;
+      return isFull ? queue : undefined;
     }
     return next;
   }
 
-  /** Returns the time of the next record. A timestamp in the future counts from its arrival. */
-  #timeOf(stream: Stream): number {
-    const { endOffsetOf, nowMs } = this.#options;
-    const { queue } = stream.input;
-    if (queue.firstOffset! >= stream.seen.offset)
-      stream.seen = { offset: endOffsetOf(stream.input), time: Math.floor(nowMs()) - 1 };
-    return Math.min(queue.time, stream.seen.time);
+  /** Must be called when records were added to a queue. `offset` follows the last of them. */
+  onAdded(queue: RecordQueue, offset: number): void {
+    const stream = this.#streams.get(queue);
+    if (stream === undefined || offset <= (stream.arrivals.at(-1)?.offset ?? 0)) return;
+
+    const { lagOf, nowMs } = this.#options;
+    stream.arrivals.push({ offset: offset + lagOf(stream.input), time: Math.floor(nowMs()) - 1 });
   }
 }

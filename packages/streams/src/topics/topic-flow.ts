@@ -31,8 +31,10 @@ export class TopicFlow {
       const tables = topicsAbove([table]).filter(
         (topic) => this.sinks.has(topic) && !this.#dependsOnReader(topic, groups),
       );
-      for (const topic of topicsAbove([join]))
-        this.#tables.set(topic, [...this.tablesOf(topic), ...tables]);
+      for (const topic of topicsAbove([join])) {
+        const others = tables.filter((each) => each !== topic);
+        this.#tables.set(topic, [...this.tablesOf(topic), ...others]);
+      }
     }
 
     const timed = [
