@@ -80,6 +80,7 @@ export {
   type CutPaths,
 } from "./server/backup/cut.ts";
 export { DamagedBatches, type DamagedBatch } from "./server/backup/damaged-batches.ts";
+export { recordRestoreTime } from "./server/backup/restore-time.ts";
 export { skipIssuedIds } from "./server/backup/skip-issued-ids.ts";
 export { LOCK, RESTORE_DIRECTORY, lockDirectory } from "./server/data-directory/data-directory.ts";
 export { META_PROPERTIES } from "./server/data-directory/meta-properties.ts";

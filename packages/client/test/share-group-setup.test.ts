@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka, type ShareConsumerOptions } from "@naru/client";
-import { clusterBehind } from "@naru/client/parts";
+import { clusterBehind, shareDefaults } from "@naru/client/parts";
 import { take } from "@naru/harness/share-queue";
 import type { Imitation } from "@naru/harness/simulation/imitated-brokers";
 import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
@@ -36,6 +36,11 @@ test("a share group starts before an open transaction, and its progress is never
     assert.ok(sim.clock.monotonicMs() - beganMs < 700, "it waited for a topic that exists");
     assert.deepEqual(await startsOf(kafka), ["new-0@0", "t-0@0", "t-1@3"]);
   }));
+
+test("a share consumer does not inherit an autoOffsetReset of none", () => {
+  assert.deepEqual(shareDefaults({ autoOffsetReset: "none" }), {});
+  assert.deepEqual(shareDefaults({ autoOffsetReset: "latest" }), { autoOffsetReset: "latest" });
+});
 
 test("only a new group gets the defaults of a consumer, and options override them", () =>
   onShareCluster(1, async (queue, cluster) => {

@@ -21,6 +21,7 @@ import { BrokerLifecycle } from "./broker-lifecycle.ts";
 import { BrokerServices } from "./broker-services.ts";
 import type { Broker } from "./broker.ts";
 import { ClusterGrowth } from "./cluster-growth.ts";
+import { readRestoreTime } from "./backup/restore-time.ts";
 import { openCombinedNode, type ControllerLauncher } from "./combined-node/open-combined-node.ts";
 import { closeCoordinators, createCoordinators, type Coordinators } from "./coordinators.ts";
 import type { DataDirectory, FoundPartition } from "./data-directory/data-directory.ts";
@@ -234,6 +235,7 @@ export class BrokerStartup {
       runtime,
       logger,
       nodeId: directory.nodeId,
+      restoredAtMs: readRestoreTime(runtime.disk, directory.path),
       controller,
       publisher,
       configs,

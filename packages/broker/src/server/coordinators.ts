@@ -32,6 +32,7 @@ export interface CoordinatorsOptions {
   readonly producerIds: ProducerIds;
   readonly configs: ClusterConfigs;
   readonly nodeId: number;
+  readonly restoredAtMs: number;
   readonly otherBrokers: OtherBrokers;
   readonly deadLetterLeaders: OtherBrokers;
   readonly controller: ControllerChannel;
@@ -69,6 +70,7 @@ export function createCoordinators(options: CoordinatorsOptions): Coordinators {
     runtime,
     logger: componentLogger(logger, "group-coordinator"),
     nodeId,
+    restoredAtMs: options.restoredAtMs,
     controller,
     publisher,
     configs,

@@ -23,6 +23,7 @@ export interface GroupLeadershipOptions {
   readonly configs: ClusterConfigs;
   readonly controller: Pick<ControllerChannel, "catchUp">;
   readonly nodeId: number;
+  readonly restoredAtMs: number;
   readonly otherBrokers: OtherBrokers;
   readonly shareState: ShareStatePersister;
 }
@@ -35,7 +36,7 @@ export function groupCoordinatorOf(options: GroupLeadershipOptions): GroupCoordi
   const { clock } = options.runtime;
   const random = options.runtime.random.fork("groups");
   const topics = new GroupTopics();
-  let cached = configCacheEntry(configs);
+  let cached = configCacheEntry(options);
 
   const coordinator = new GroupCoordinator({
     clock,
@@ -53,7 +54,7 @@ export function groupCoordinatorOf(options: GroupLeadershipOptions): GroupCoordi
     },
     partitionCount: () => publisher.image.topics.byName(OFFSETS_TOPIC)?.partitions.size,
     config: () => {
-      if (cached.brokerConfig !== configs.broker) cached = configCacheEntry(configs);
+      if (cached.brokerConfig !== configs.broker) cached = configCacheEntry(options);
       return cached.config;
     },
   });
@@ -73,14 +74,14 @@ export function groupCoordinatorOf(options: GroupLeadershipOptions): GroupCoordi
 }
 
 /** Caches the group config, which every request reads, by the identity of the broker config. */
-function configCacheEntry(configs: ClusterConfigs): {
+function configCacheEntry(options: GroupLeadershipOptions): {
   brokerConfig: BrokerConfig;
   config: GroupConfig;
 } {
-  return { brokerConfig: configs.broker, config: groupConfigOf(configs) };
+  return { brokerConfig: options.configs.broker, config: groupConfigOf(options) };
 }
 
-function groupConfigOf(configs: ClusterConfigs): GroupConfig {
+function groupConfigOf({ configs, restoredAtMs }: GroupLeadershipOptions): GroupConfig {
   const config = configs.broker;
   const [firstAssignor = "uniform", ...otherAssignors] = config.groupConsumerAssignors;
   // Kafka accepts the policy in lower case, too.
@@ -90,6 +91,7 @@ function groupConfigOf(configs: ClusterConfigs): GroupConfig {
     groupSizeMax: config.groupMaxSize,
     offsetMetadataBytesMax: config.offsetMetadataMaxBytes,
     offsetsRetentionMs: (topic) => configs.offsetsRetentionMs(topic),
+    restoredAtMs,
     offsetsRetentionCheckIntervalMs: config.offsetsRetentionCheckIntervalMs,
     consumerGroupSizeMax: config.groupConsumerMaxSize,
     consumerAssignors: [firstAssignor, ...otherAssignors],

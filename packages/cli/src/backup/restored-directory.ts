@@ -20,6 +20,7 @@ import {
   META_PROPERTIES,
   replaceFile,
   RESTORE_DIRECTORY,
+  recordRestoreTime,
   skipIssuedIds,
   type BackupFile,
 } from "@naru/broker/tools";
@@ -85,6 +86,7 @@ export class RestoredDirectory {
     const staging = this.#staging;
 
     this.#setModifiedTimes(contents);
+    await recordRestoreTime(this.#runtime, staging);
     const image = await skipIssuedIds(this.#runtime, staging, createdMs);
     const warnings = await skipSchemaIds(this.#runtime, staging, image, createdMs);
 

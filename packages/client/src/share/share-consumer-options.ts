@@ -90,5 +90,7 @@ function shareOptionHint(name: string): string | undefined {
 export function shareDefaults(defaults: object = {}): object {
   const names = new Set<string>(Object.keys(shareConsumerConfigs).map(camelCase));
   names.delete("groupId");
+  // A share group has no committed offset whose absence could be an error.
+  if (Reflect.get(defaults, "autoOffsetReset") === "none") names.delete("autoOffsetReset");
   return Object.fromEntries(Object.entries(defaults).filter(([name]) => names.has(name)));
 }

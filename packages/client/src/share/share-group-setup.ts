@@ -173,7 +173,8 @@ async function applyGroupConfig(
     if (value === undefined) return { key, value, isChosen: false };
 
     const text =
-      `share group ${name}: cannot apply ${option}. ${messageOf(cause)} Remove the option, or run: ` +
+      `share group ${name}: cannot apply ${option}. ${messageOf(cause)} Remove the option, or ` +
+      "make sure that the application has the DescribeConfigs ACL on the group, and run: " +
       alterCommand(name, `${key}=${value}`);
     if (!mayDiffer) throw new Error(text, { cause });
 

@@ -8,6 +8,8 @@ export interface GroupConfig {
   readonly offsetMetadataBytesMax: number;
   /** Returns the retention time of a topic's committed offsets. */
   readonly offsetsRetentionMs: (topic: string) => number;
+  /** When the data was restored from a backup, or 0. No offset's retention starts earlier. */
+  readonly restoredAtMs: number;
   readonly offsetsRetentionCheckIntervalMs: number;
   readonly consumerGroupSizeMax: number;
   /** The enabled assignors. The first is the default. */

@@ -98,6 +98,7 @@ export class GroupRig {
     groupSizeMax: 100,
     offsetMetadataBytesMax: 16,
     offsetsRetentionMs: () => 60_000,
+    restoredAtMs: 0,
     offsetsRetentionCheckIntervalMs: 10_000,
     consumerGroupSizeMax: 100,
     consumerAssignors: ["uniform", "range"],

@@ -44,12 +44,13 @@ export function expireOffsets(
 function expireGroup({ state, step }: GroupContext, group: Group): void {
   const { groupId } = group;
   const { offsets } = state;
+  const { restoredAtMs } = state.config;
   const expiredOffsets: { topic: string; partition: number }[] = [];
   for (const [topic, partitions] of offsets.topicsOf(groupId)) {
     if (group.isSubscribedTo(topic)) continue;
     const retentionMs = state.config.offsetsRetentionMs(topic);
     for (const [partition, committed] of partitions) {
-      const isDue = isExpired(group, committed, { nowMs: step.nowMs, retentionMs });
+      const isDue = isExpired(group, committed, { nowMs: step.nowMs, retentionMs, restoredAtMs });
       if (isDue && !offsets.isPending(groupId, topic, partition))
         expiredOffsets.push({ topic, partition });
     }
@@ -73,12 +74,12 @@ function hasPendingMembers(group: Group): boolean {
 function isExpired(
   group: Group,
   committed: CommittedOffset,
-  { nowMs, retentionMs }: { nowMs: number; retentionMs: number },
+  { nowMs, retentionMs, restoredAtMs }: Record<"nowMs" | "retentionMs" | "restoredAtMs", number>,
 ): boolean {
   const sinceMs = retentionStartMs(group, committed);
   if (sinceMs === undefined) return false;
   if (committed.expireTimestampMs >= 0) return nowMs >= committed.expireTimestampMs;
-  return nowMs - sinceMs >= retentionMs;
+  return nowMs - Math.max(sinceMs, restoredAtMs) >= retentionMs;
 }
 
 /** Returns the start of an offset's retention period, or undefined if it cannot expire now. */
