@@ -38,7 +38,7 @@ import { registerBrokerMetrics } from "./register-metrics.ts";
 import { misplacedReplicas } from "./misplaced-replicas.ts";
 import { listenerAddressOf, networkLimitsOf } from "./network-settings.ts";
 import { openBrokerOnlyNode } from "./open-broker-only-node.ts";
-import { openData, type OpenedData } from "./opened-data.ts";
+import { describeStartup, openData, type OpenedData } from "./opened-data.ts";
 import { ProducerIds } from "./producer-ids.ts";
 import { withMetadataWait } from "./published-controller.ts";
 import { closeReplication } from "./replication.ts";
@@ -488,14 +488,4 @@ export class BrokerStartup {
   #throwIfFailed(): void {
     if (this.#failure !== undefined) throw this.#failure;
   }
-}
-
-function describeStartup({ directory }: OpenedData): string {
-  const { nodeId, clusterId, path, isUnused, cleanShutdown } = directory;
-  const prefix = `Starting broker ${nodeId} of cluster ${clusterId}`;
-
-  if (isUnused) return `${prefix} in the new data directory ${path}.`;
-  return cleanShutdown === undefined
-    ? `${prefix}. Recovering the logs in ${path} after an unclean shutdown.`
-    : `${prefix}. Loading the logs in ${path} after a clean shutdown.`;
 }

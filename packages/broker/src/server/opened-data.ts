@@ -140,6 +140,17 @@ export async function openData(options: OpenDataOptions): Promise<OpenedData> {
   };
 }
 
+/** Returns the log line that names the node and the state of its directory. */
+export function describeStartup({ directory }: OpenedData): string {
+  const { nodeId, clusterId, path, isUnused, cleanShutdown } = directory;
+  const prefix = `Starting broker ${nodeId} of cluster ${clusterId}`;
+
+  if (isUnused) return `${prefix} in the new data directory ${path}.`;
+  return cleanShutdown === undefined
+    ? `${prefix}. Recovering the logs in ${path} after an unclean shutdown.`
+    : `${prefix}. Loading the logs in ${path} after a clean shutdown.`;
+}
+
 async function recordStart(
   { runtime: { disk }, settings: { config, layers } }: OpenDataOptions,
   directory: DataDirectory,

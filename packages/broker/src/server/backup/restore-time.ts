@@ -1,5 +1,5 @@
 /**
- * `naru-restored` has one line, the time of the directory's last restore in milliseconds since 1970.
+ * `naru-restored` has one line, the time of the last restore in milliseconds since 1970.
  * Restored records do not age in the archive, so their committed offsets must not expire there.
  */
 import type { Disk, Runtime } from "@naru/runtime";
