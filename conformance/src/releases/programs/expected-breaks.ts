@@ -10,6 +10,8 @@ export const expectedBreaks: Readonly<Record<string, string>> = {
   "docs/guides/consume.md": FOR_EACH,
   "docs/guides/from-node-rdkafka.md": FOR_EACH,
   "docs/guides/partitioners.md": "Do not expect `roundRobin` to start at partition 0.",
+  "docs/guides/tracing-and-metrics.md":
+    "Remove these warning codes from filters and `NARU_DISABLE_WARNINGS`:",
   "examples/typed-orders":
     "Do not wait for a particular offset in the output of a streams application.",
 };

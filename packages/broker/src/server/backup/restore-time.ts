@@ -15,5 +15,5 @@ export function recordRestoreTime({ disk, clock }: Runtime, path: string): Promi
 /** Returns 0 if the directory was never restored. */
 export function readRestoreTime(disk: Disk, path: string): number {
   const bytes = readIfExists(disk, `${path}/${FILE_NAME}`, FILE_BYTES_MAX);
-  return Number(new TextDecoder().decode(bytes)) || 0;
+  return Number(Buffer.from(bytes ?? []).toString()) || 0;
 }
