@@ -2,7 +2,7 @@
  * `naru-restored` has one line, the time of the last restore in milliseconds since 1970.
  * Restored records do not age in the archive, so their committed offsets must not expire there.
  */
-import type { Disk, Runtime } from "@naru/runtime";
+import { TextDecoder, type Disk, type Runtime } from "@naru/runtime";
 import { readIfExists, replaceFile } from "../../log/checkpoint-file.ts";
 
 const FILE_NAME = "naru-restored";
@@ -15,5 +15,5 @@ export function recordRestoreTime({ disk, clock }: Runtime, path: string): Promi
 /** Returns 0 if the directory was never restored. */
 export function readRestoreTime(disk: Disk, path: string): number {
   const bytes = readIfExists(disk, `${path}/${FILE_NAME}`, FILE_BYTES_MAX);
-  return Number(Buffer.from(bytes ?? []).toString()) || 0;
+  return Number(new TextDecoder().decode(bytes)) || 0;
 }

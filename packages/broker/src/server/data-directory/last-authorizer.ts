@@ -60,7 +60,7 @@ export async function recordAuthorizer(
 
 function recordedAuthorizer(disk: Disk, path: string): string | undefined {
   const bytes = readIfExists(disk, `${path}/${FILE_NAME}`, FILE_BYTES_MAX);
-  return bytes && Buffer.from(bytes).toString().trim();
+  return bytes && new TextDecoder().decode(bytes).trim();
 }
 
 /** Returns the authorizer of the controller that the node last ran or followed. */
