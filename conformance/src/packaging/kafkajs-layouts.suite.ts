@@ -163,7 +163,7 @@ function checkStripped({ check, isLong }: SuiteContext, project: Project): Promi
 }
 
 async function runJest(project: Project): Promise<void> {
-  const config = JSON.stringify({ transform: {}, testTimeout: LIMIT_MS });
+  const config = JSON.stringify({ transform: {} });
   await node(project, [...jestCommonJs.args("jest.test.js"), `--config=${config}`]);
 }
 

@@ -145,7 +145,7 @@ async function runBillingTest(shell: Shell): Promise<void> {
   fs.symlinkSync(toolFile("vitest"), path.join(modules, "vitest"));
   writeServices(shell.cwd);
   fs.writeFileSync(path.join(shell.cwd, "billing.test.mjs"), billingTestAsWritten());
-  const args = [...vitest.args("billing.test.mjs"), `--testTimeout=${LIMIT_MS}`];
+  const args = vitest.args("billing.test.mjs");
   assert.match(await output(process.execPath, args, shell), /1 passed/);
 }
 

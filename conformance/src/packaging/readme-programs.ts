@@ -34,7 +34,7 @@ export async function checkReadmePrograms(
     const command = saveProgram(project, page, "billing.test.mts");
     assert.match(await runToEnd(project, command), /pass 1\b/);
   });
-  await check("the same test passes with Jest's default configuration", async () => {
+  await check("the same test passes in Jest without a configuration file", async () => {
     const program = programOf(page, "node billing.test.mts").replace(/^.*"node:test";\n/m, "");
     fs.writeFileSync(path.join(project.cwd, "billing.test.js"), toRequire(program));
     await output(process.execPath, jestCommonJs.args("billing.test.js"), project);

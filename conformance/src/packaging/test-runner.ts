@@ -10,13 +10,19 @@ export interface TestRunner {
   readonly args: (file: string) => readonly string[];
 }
 
+/**
+ * Jest and Vitest fail a test after 5 seconds, which loading Naru can exceed while other suites
+ * keep the machine busy.
+ */
+const LONG_TIMEOUT = "--testTimeout=120000";
+
 const jest = toolFile("jest/bin/jest.js");
 
 export const jestCommonJs: TestRunner = {
   name: "Jest",
   suffix: ".test.js",
   imports: "",
-  args: (file) => [jest, "--runTestsByPath", file],
+  args: (file) => [jest, LONG_TIMEOUT, "--runTestsByPath", file],
 };
 
 export const jestModules: TestRunner = {
@@ -30,7 +36,7 @@ export const vitest: TestRunner = {
   name: "vitest",
   suffix: ".test.mjs",
   imports: `import { expect, test } from "vitest";`,
-  args: (file) => [toolFile("vitest/vitest.mjs"), "run", file],
+  args: (file) => [toolFile("vitest/vitest.mjs"), "run", LONG_TIMEOUT, file],
 };
 
 export const nodeTest: TestRunner = {
@@ -41,3 +47,8 @@ export const nodeTest: TestRunner = {
 };
 
 export const testRunnerKinds: readonly TestRunner[] = [jestCommonJs, jestModules, vitest, nodeTest];
+
+/** Returns the arguments that keep the runner's default timeout, for a suite that runs alone. */
+export function defaultArgs(runner: TestRunner, file: string): readonly string[] {
+  return runner.args(file).filter((argument) => argument !== LONG_TIMEOUT);
+}

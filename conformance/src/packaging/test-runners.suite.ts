@@ -15,7 +15,7 @@ import {
   type TestFile,
 } from "./documented-tests.ts";
 import { packedProject, testRunners as need } from "./project.ts";
-import { testRunnerKinds, vitest } from "./test-runner.ts";
+import { defaultArgs, testRunnerKinds, vitest } from "./test-runner.ts";
 import type { Suite } from "../runner/suite.ts";
 
 const RUN_LIMIT_MS = 120_000;
@@ -38,7 +38,7 @@ export const testRunners: Suite = {
     writeServices(directory);
     const runTest = async ({ name, text, runner }: TestFile): Promise<void> => {
       fs.writeFileSync(path.join(directory, name), text);
-      const args = runner.args(name);
+      const args = defaultArgs(runner, name);
       // The cluster tests stop brokers on purpose.
       const expected = name.startsWith("cluster") ? UNCODED_WARNINGS : undefined;
       await outputWithoutWarnings(process.execPath, args, {
@@ -79,7 +79,7 @@ export const testRunners: Suite = {
       const usesCache = !runner.name.startsWith("Jest");
       await check(`${runner.name} ${usesCache ? "saves a" : "saves no"} code cache`, async () => {
         const TMPDIR = newDirectory("code-cache");
-        const args = runner.args(billingTest(runner).name);
+        const args = defaultArgs(runner, billingTest(runner).name);
         await output(process.execPath, args, { cwd: directory, env: { ...env, TMPDIR } });
         assert.equal(fs.globSync(`${TMPDIR}/naru-code-cache-*/naru-*`).length > 0, usesCache);
       });
@@ -91,7 +91,7 @@ export const testRunners: Suite = {
 };
 
 async function runVitest(cwd: string, moreEnv: Record<string, string> = {}): Promise<void> {
-  await outputWithoutWarnings(process.execPath, vitest.args(vitest.suffix), {
+  await outputWithoutWarnings(process.execPath, defaultArgs(vitest, vitest.suffix), {
     cwd,
     env: { ...env, ...moreEnv },
     limitMs: RUN_LIMIT_MS,

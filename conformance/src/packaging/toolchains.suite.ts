@@ -33,17 +33,12 @@ export const toolchains: Suite = {
       output(process.execPath, args, { cwd: project, limitMs: LIMIT_MS });
     const jest = (config: object): string[] => [
       ...jestCommonJs.args("jest.test.js"),
-      `--testTimeout=${LIMIT_MS}`,
       `--config=${JSON.stringify(config)}`,
     ];
     const runs = {
       "Jest's jsdom environment": jest({ testEnvironment: "jsdom" }),
       "Jest with global fake timers": jest({ fakeTimers: { enableGlobally: true } }),
-      "Vitest with fake timers before the import": [
-        ...vitest.args("vitest.test.mjs"),
-        "--globals",
-        `--testTimeout=${LIMIT_MS}`,
-      ],
+      "Vitest with fake timers before the import": [...vitest.args("vitest.test.mjs"), "--globals"],
       "node:test with fake timers before the import": nodeTest.args("node.test.mjs"),
     };
     for (const [name, args] of Object.entries(runs))

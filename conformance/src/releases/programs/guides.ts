@@ -80,6 +80,6 @@ async function runVitest(
   fs.mkdirSync(cwd);
   writeFiles(cwd);
 
-  const args = [...vitest.args(vitest.suffix), `--testTimeout=${project.limitMs}`];
+  const args = vitest.args(vitest.suffix);
   assert.match(await output(process.execPath, args, { ...project, cwd }), /\d passed/);
 }
