@@ -1,12 +1,13 @@
 import * as timers from "node:timers/promises";
 
 /**
- * Polls `attempt` until it returns a value. Throws at the timeout, with the last error as cause.
+ * Polls `attempt` until it returns a value other than `undefined` or `false`. Throws at the
+ * timeout, with the last error as cause.
  */
 export async function until<T>(
   description: string,
   limitMs: number,
-  attempt: () => Promise<T | undefined> | T | undefined,
+  attempt: () => Promise<T | false | undefined> | T | false | undefined,
   { intervalMs = 25 } = {},
 ): Promise<T> {
   const endMs = performance.now() + limitMs;
@@ -14,7 +15,7 @@ export async function until<T>(
     let cause: unknown;
     try {
       const found = await attempt();
-      if (found !== undefined) return found;
+      if (found !== undefined && found !== false) return found;
     } catch (error) {
       if (error instanceof PermanentError) throw error;
       cause = error;
