@@ -12,6 +12,7 @@ import {
   start,
   waitForOutput,
 } from "./manual-project.ts";
+import { withLongWaits } from "./test-runner.ts";
 
 const DEFAULT_REGISTRY = "localhost:8081";
 const BROKER = "naru start --set group.initial.rebalance.delay.ms=0";
@@ -78,7 +79,7 @@ export class GuideReader implements AsyncDisposable {
   save(file: string, text: string): void {
     const target = path.join(this.#project.cwd, file);
     fs.mkdirSync(path.dirname(target), { recursive: true });
-    fs.writeFileSync(target, text);
+    fs.writeFileSync(target, withLongWaits(text));
   }
 
   /** Runs commands that must all succeed, and returns their standard output. */

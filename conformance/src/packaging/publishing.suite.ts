@@ -10,7 +10,7 @@ import type { Suite } from "../runner/suite.ts";
 import { billingTestAsWritten, writeServices } from "./documented-tests.ts";
 import { type NpmRegistry, startNpmRegistry, verdaccio } from "./npm-registry.ts";
 import { packedProject, testRunners, toolFile } from "./project.ts";
-import { vitest } from "./test-runner.ts";
+import { vitest, withLongWaits } from "./test-runner.ts";
 
 const LIMIT_MS = 400_000;
 
@@ -144,7 +144,7 @@ async function runBillingTest(shell: Shell): Promise<void> {
 
   fs.symlinkSync(toolFile("vitest"), path.join(modules, "vitest"));
   writeServices(shell.cwd);
-  fs.writeFileSync(path.join(shell.cwd, "billing.test.mjs"), billingTestAsWritten());
+  fs.writeFileSync(path.join(shell.cwd, "billing.test.mjs"), withLongWaits(billingTestAsWritten()));
   const args = vitest.args("billing.test.mjs");
   assert.match(await output(process.execPath, args, shell), /1 passed/);
 }

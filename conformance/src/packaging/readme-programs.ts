@@ -12,7 +12,7 @@ import {
   start,
   waitForOutput,
 } from "./manual-project.ts";
-import { jestCommonJs } from "./test-runner.ts";
+import { jestCommonJs, withLongWaits } from "./test-runner.ts";
 
 /** Runs the programs of the README in a project whose broker is running. */
 export async function checkReadmePrograms(
@@ -64,5 +64,5 @@ function programOf(page: string, command: string): string {
   const instructionIndex = page.indexOf(`\`${command}\``);
   assert.ok(instructionIndex >= 0, `the page does not contain \`${command}\`.`);
 
-  return /^```ts\n(.*?)^```$/ms.exec(page.slice(instructionIndex))![1]!;
+  return withLongWaits(/^```ts\n(.*?)^```$/ms.exec(page.slice(instructionIndex))![1]!);
 }

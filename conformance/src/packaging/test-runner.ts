@@ -11,10 +11,11 @@ export interface TestRunner {
 }
 
 /**
- * Jest and Vitest fail a test after 5 seconds, which loading Naru can exceed while other suites
- * keep the machine busy.
+ * Beside other suites, a test can take 20 times as long as on an idle machine. That exceeds the
+ * default timeouts of Jest, Vitest and the test broker.
  */
-const LONG_TIMEOUT = "--testTimeout=120000";
+const WAIT_TIMEOUT_MS = 60_000;
+const LONG_TIMEOUT = `--testTimeout=${2 * WAIT_TIMEOUT_MS}`;
 
 const jest = toolFile("jest/bin/jest.js");
 
@@ -51,4 +52,9 @@ export const testRunnerKinds: readonly TestRunner[] = [jestCommonJs, jestModules
 /** Returns the arguments that keep the runner's default timeout, for a suite that runs alone. */
 export function defaultArgs(runner: TestRunner, file: string): readonly string[] {
   return runner.args(file).filter((argument) => argument !== LONG_TIMEOUT);
+}
+
+/** Raises the timeout of the test broker's waits in a documented program. */
+export function withLongWaits(program: string): string {
+  return program.replaceAll("startTestBroker({", `$& timeoutMs: ${WAIT_TIMEOUT_MS},`);
 }

@@ -13,7 +13,7 @@ import {
   testRunners,
   toolFile,
 } from "../../packaging/project.ts";
-import { jestCommonJs } from "../../packaging/test-runner.ts";
+import { jestCommonJs, withLongWaits } from "../../packaging/test-runner.ts";
 import { bothTargets, type Suite } from "../../runner/suite.ts";
 
 const source = path.join(import.meta.dirname, "../../../../packages/nestjs/test/apps");
@@ -111,7 +111,7 @@ async function runGuideTest(projectDirectory: string): Promise<void> {
   fs.writeFileSync(path.join(cwd, "email.consumer.ts"), /^```ts\n(.*?)^@Module/ms.exec(page)![1]!);
   fs.writeFileSync(
     path.join(cwd, "guide.test.js"),
-    /^## Testing.*?^```js\n(.*?)^```/ms.exec(page)![1]!,
+    withLongWaits(/^## Testing.*?^```js\n(.*?)^```/ms.exec(page)![1]!),
   );
 
   await compile(cwd, "commonjs", "email.consumer.ts");

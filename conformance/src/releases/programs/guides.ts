@@ -8,7 +8,7 @@ import type * as Reader from "../../packaging/guide-reader.ts";
 import type * as Trials from "../../packaging/guide-trials.ts";
 import { type Project, startBroker } from "../../packaging/manual-project.ts";
 import { checkReadmePrograms, runQuickStart } from "../../packaging/readme-programs.ts";
-import { vitest } from "../../packaging/test-runner.ts";
+import { vitest, withLongWaits } from "../../packaging/test-runner.ts";
 import type { ReleasedProgram } from "./check-program.ts";
 
 /** Writes the first program of each of a release's guides into the project. */
@@ -47,6 +47,9 @@ async function trialsOf(
   for (const [guide, trial] of Object.entries({ ...trials, ...trialsWithoutBroker })) {
     runs.set(guide, async () => {
       await using reader = await GuideReader.create(project, guide);
+      // The release's reader keeps the test broker's default timeout.
+      const save = reader.save.bind(reader);
+      reader.save = (file, text) => save(file, withLongWaits(text));
       if (guide in trials) await reader.startBroker();
       await trial(reader);
     });
@@ -65,7 +68,8 @@ async function trialsOf(
   runs.set("testing", () =>
     runVitest(project, "testing", (directory) => {
       tests.writeServices(directory);
-      fs.writeFileSync(path.join(directory, "billing.test.mjs"), tests.billingTestAsWritten());
+      const test = withLongWaits(tests.billingTestAsWritten());
+      fs.writeFileSync(path.join(directory, "billing.test.mjs"), test);
     }),
   );
   return runs;
