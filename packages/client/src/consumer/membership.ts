@@ -104,7 +104,7 @@ export class Membership implements PartitionOwner {
     this.#pollTimer = new PollTimer({
       clock: cluster.runtime.clock,
       maxPollIntervalMs: settings.maxPollIntervalMs,
-      isAwaited: () => reader.isAwaited,
+      lastAwaitedMs: () => reader.lastAwaitedMs,
       onTimeout: () => void this.#onPollTimeout(),
     });
   }

@@ -3,8 +3,8 @@ import type { Clock, Timer } from "@naru/runtime";
 interface PollTimerOptions {
   readonly clock: Clock;
   readonly maxPollIntervalMs: number;
-  /** Returns whether a caller is waiting for records, which counts as polling. */
-  readonly isAwaited: () => boolean;
+  /** Returns when a caller was last waiting for records, which counts as polling. */
+  readonly lastAwaitedMs: () => number;
   readonly onTimeout: () => void;
 }
 
@@ -23,12 +23,12 @@ export class PollTimer {
   }
 
   start(): void {
-    const { clock, maxPollIntervalMs, isAwaited, onTimeout } = this.#options;
+    const { clock, maxPollIntervalMs, lastAwaitedMs, onTimeout } = this.#options;
     const leftMs = this.#polledMs + maxPollIntervalMs - clock.monotonicMs();
 
     this.cancel();
     this.#timer = clock.schedule(leftMs, () => {
-      if (isAwaited()) this.recordPoll();
+      this.#polledMs = Math.max(this.#polledMs, lastAwaitedMs());
       // Compare against the deadline itself, because the remaining time may be lost to rounding.
       if (clock.monotonicMs() >= this.#polledMs + maxPollIntervalMs) onTimeout();
       else this.start();
