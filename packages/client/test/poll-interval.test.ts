@@ -60,3 +60,25 @@ for (const groupProtocol of ["classic", "consumer"] as const) {
     });
   }
 }
+
+test("a position lookup in a rebalance callback does not extend a handler's interval", () =>
+  withSimulatedBroker(1, async ({ clock }, kafka) => {
+    await kafka.producer().send({ topic: "a", value: "" });
+    const consumer = kafka.consumer({
+      groupId: "g",
+      topics: ["a"],
+      groupProtocol: "consumer",
+      onPartitionsAssigned: async (added) => void (await consumer.startingPositions(added)),
+    });
+    const loop = consumer.forEach(() => clock.after(INTERVAL_MS + 20_000));
+
+    await clock.after(INTERVAL_MS / 2);
+    await kafka.admin().createPartitions([{ name: "a", totalCount: 2 }]);
+    await clock.after(INTERVAL_MS / 2 - 10_000);
+    assert.equal(consumer.assignment().length, 2);
+    await clock.after(20_000);
+    assert.equal(consumer.assignment().length, 0);
+
+    await consumer.close();
+    await loop;
+  }));
